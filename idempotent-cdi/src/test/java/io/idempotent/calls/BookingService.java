@@ -19,7 +19,7 @@ import io.idempotent.WhenSucceeded;
 
 /** The idempotent methods of the tests. Each writes a ledger row, then does what the test wants. */
 @ApplicationScoped
-public class Desk {
+public class BookingService {
     @Inject
     Ledger ledger;
 
@@ -60,7 +60,7 @@ public class Desk {
     @Idempotent(
             name = "reject",
             key = "#{order}",
-            replayOn = {Rejected.class, Refused.class})
+            replayOn = {CheckedBusinessException.class, UncheckedBusinessException.class})
     public Receipt rejectable(String order) throws Exception {
         return booked(order, BigDecimal.ONE);
     }

@@ -3,10 +3,10 @@
 package io.idempotent.calls;
 
 /** A business exception, checked: a transaction that it leaves commits. */
-public class Rejected extends Exception {
+public class CheckedBusinessException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    public Rejected(String message) {
+    public CheckedBusinessException(String message) {
         super(message);
     }
 }

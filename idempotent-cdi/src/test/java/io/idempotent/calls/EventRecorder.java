@@ -13,7 +13,7 @@ import io.idempotent.IdempotencyEvent.Outcome;
 
 /** Notes every event, and then fails, as an observer may. */
 @ApplicationScoped
-public class Watch {
+public class EventRecorder {
     private final List<IdempotencyEvent> events = new CopyOnWriteArrayList<>();
 
     void note(@Observes IdempotencyEvent event) {

@@ -15,7 +15,7 @@ import io.idempotent.Idempotent;
 @ApplicationScoped
 public class Nesting {
     @Inject
-    Desk desk;
+    BookingService desk;
 
     @Inject
     Nesting self;

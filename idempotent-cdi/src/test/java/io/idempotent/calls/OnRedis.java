@@ -38,7 +38,7 @@ public record OnRedis(Application application) implements AutoCloseable {
     public static OnRedis start(Map<String, String> settings, Class<?>... more) {
         Map<String, String> all = new HashMap<>(settings);
         Class<?>[] beans = java.util.stream.Stream.concat(
-                        java.util.stream.Stream.of(Desk.class, Ledger.class, Steps.class, Nesting.class),
+                        java.util.stream.Stream.of(BookingService.class, Ledger.class, Steps.class, Nesting.class),
                         java.util.stream.Stream.of(more))
                 .toArray(Class<?>[]::new);
         Application application = Application.start(all, beans);
@@ -61,7 +61,7 @@ public record OnRedis(Application application) implements AutoCloseable {
     }
 
     public Receipt book(String order) throws Exception {
-        return application.bean(Desk.class).book(order, BigDecimal.ONE);
+        return application.bean(BookingService.class).book(order, BigDecimal.ONE);
     }
 
     /** Books as soon as the store can decide: on a busy machine a new connection may come too late for the first call. */

@@ -17,7 +17,7 @@ public class StagedDesk {
     @Inject
     Ledger ledger;
 
-    @Idempotent(name = "staged", key = "#{order}", recovery = Recovery.RETRY, replayOn = Rejected.class)
+    @Idempotent(name = "staged", key = "#{order}", recovery = Recovery.RETRY, replayOn = CheckedBusinessException.class)
     public CompletionStage<Receipt> book(String order, CompletableFuture<Receipt> outcome) throws Exception {
         ledger.add(order);
         return outcome;

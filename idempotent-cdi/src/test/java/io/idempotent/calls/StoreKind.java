@@ -10,7 +10,7 @@ import io.idempotent.testing.Application;
 import io.idempotent.testing.RedisProcess;
 
 /** The stores that an application can be deployed on. */
-public enum OnStore {
+public enum StoreKind {
     MEMORY(false, false),
     REDIS(true, false),
     SQL(false, true),
@@ -19,7 +19,7 @@ public enum OnStore {
     private final boolean redis;
     private final boolean durable;
 
-    OnStore(boolean redis, boolean durable) {
+    StoreKind(boolean redis, boolean durable) {
         this.redis = redis;
         this.durable = durable;
     }

@@ -3,10 +3,10 @@
 package io.idempotent.calls;
 
 /** A business exception, unchecked: a transaction that it leaves rolls back. */
-public class Refused extends RuntimeException {
+public class UncheckedBusinessException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    public Refused(String message) {
+    public UncheckedBusinessException(String message) {
         super(message);
     }
 }

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 import jakarta.ws.rs.ext.Provider;
 
-import io.idempotent.jaxrs.testing.Database;
+import io.idempotent.jaxrs.fixtures.Database;
+import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.testing.Page;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;

@@ -43,7 +43,7 @@ class HttpPagesTest {
     }
 
     private static Class<?> named(String test) throws ClassNotFoundException {
-        for (String subpackage : List.of("", "dedicated.")) {
+        for (String subpackage : List.of("", "client.", "console.", "keys.", "problems.", "replay.", "requests.", "tokens.", "transactions.")) {
             try {
                 return Class.forName("io.idempotent.jaxrs." + subpackage + test);
             } catch (ClassNotFoundException elsewhere) {

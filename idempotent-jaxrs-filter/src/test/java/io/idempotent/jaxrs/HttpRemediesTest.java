@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 
 import jakarta.ws.rs.Path;
 
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.testing.remedies.Program;
 import io.idempotent.testing.remedies.RemediesContract;
 import org.junit.jupiter.api.Tag;

@@ -7,6 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.BookingResource;
+import io.idempotent.jaxrs.fixtures.Deliveries;
 import io.idempotent.jaxrs.internal.openapi.DocumentedMethod;
 import io.idempotent.testing.LogBook;
 import io.smallrye.openapi.api.util.FilterUtil;
@@ -22,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The filter on a document's real model, beside the application whose operations it documents. */
-class OpenApiFilterTest extends OnServer {
+class OpenApiFilterTest extends AbstractHttpTest {
     /** The build runs this class once with each version of the API. */
     private static final boolean IS_VERSION_4 = Integer.getInteger("openapi.version", 3) == 4;
 
@@ -197,7 +200,7 @@ class OpenApiFilterTest extends OnServer {
 
     @Test
     void patternsOfParameters_areNotPartOfTheName() {
-        assertThat(DocumentedMethod.of(Desk.class))
+        assertThat(DocumentedMethod.of(BookingResource.class))
                 .extracting(DocumentedMethod::template)
                 .contains("desk/items/{id}", "desk/orders");
         assertThat(new DocumentedMethod("PUT", "a/{id}", io.idempotent.KeyType.HEADER, Optional.empty())

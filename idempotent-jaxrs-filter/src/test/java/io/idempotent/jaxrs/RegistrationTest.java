@@ -1,18 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs;
 
 import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-import io.idempotent.jaxrs.IdempotencyExceptionMapper;
-import io.idempotent.jaxrs.IdempotencyFeature;
-import io.idempotent.jaxrs.Later;
-import io.idempotent.jaxrs.OnServer;
-import io.idempotent.jaxrs.Registration;
-import io.idempotent.jaxrs.RunningServer;
-import io.idempotent.jaxrs.TestLogin;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.AsyncResource;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.jaxrs.internal.request.KeyHeader;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RegistrationTest {
 
     private static HttpResponse<byte[]> sent(RunningServer server) throws Exception {
-        return server.send(OnServer.post(
+        return server.send(AbstractHttpTest.post(
                 server.request("later/suspended")
                         .header(TestLogin.HEADER, "ann")
                         .header(KeyHeader.NAME, "registered"),
@@ -32,17 +29,17 @@ class RegistrationTest {
 
     private static void assertRunsOnce(RunningServer server) throws Exception {
         HttpResponse<byte[]> first = sent(server);
-        HttpResponse<byte[]> second = OnServer.afterwards(() -> sent(server));
+        HttpResponse<byte[]> second = AbstractHttpTest.afterwards(() -> sent(server));
 
         assertThat(first.statusCode()).isEqualTo(201);
-        OnServer.assertSame(first, second);
+        AbstractHttpTest.assertSame(first, second);
         assertThat(second.headers().allValues("Idempotent-Replayed")).containsExactly("true");
     }
 
     /** Such an application says all its classes itself; the feature comes by the service loader. */
     @Test
     void applicationThatListsItsClasses_isIntercepted() throws Exception {
-        try (RunningServer server = RunningServer.of(Later.class, TestLogin.class)) {
+        try (RunningServer server = RunningServer.of(AsyncResource.class, TestLogin.class)) {
             assertRunsOnce(server);
         }
     }
@@ -51,8 +48,8 @@ class RegistrationTest {
     @Test
     void headerOfAnotherName_carriesTheKey() throws Exception {
         try (RunningServer server = RunningServer.with(
-                Map.of("idempotent.http.key-header", "PayPal-Request-Id"), Later.class, TestLogin.class)) {
-            Callable<HttpResponse<byte[]>> request = () -> server.send(OnServer.post(
+                Map.of("idempotent.http.key-header", "PayPal-Request-Id"), AsyncResource.class, TestLogin.class)) {
+            Callable<HttpResponse<byte[]>> request = () -> server.send(AbstractHttpTest.post(
                     server.request("later/suspended")
                             .header(TestLogin.HEADER, "ann")
                             .header("PayPal-Request-Id", "7"),
@@ -61,8 +58,8 @@ class RegistrationTest {
             HttpResponse<byte[]> first = request.call();
 
             assertThat(first.statusCode()).isEqualTo(201);
-            OnServer.assertSame(first, OnServer.afterwards(request));
-            assertThat(OnServer.text(sent(server))).contains("key-missing", "PayPal-Request-Id");
+            AbstractHttpTest.assertSame(first, AbstractHttpTest.afterwards(request));
+            assertThat(AbstractHttpTest.text(sent(server))).contains("key-missing", "PayPal-Request-Id");
         }
     }
 
@@ -70,7 +67,7 @@ class RegistrationTest {
     @Test
     void registeredTwice_isInterceptedOnce() throws Exception {
         try (RunningServer server = RunningServer.of(
-                Later.class,
+                AsyncResource.class,
                 TestLogin.class,
                 IdempotencyFeature.class,
                 IdempotencyExceptionMapper.class,

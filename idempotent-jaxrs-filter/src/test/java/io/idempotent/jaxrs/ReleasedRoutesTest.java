@@ -5,6 +5,8 @@ package io.idempotent.jaxrs;
 import java.net.http.HttpRequest;
 import java.util.stream.Stream;
 
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.testing.Release;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -13,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The routes of every release still respond. */
-class ReleasedRoutesTest extends OnServer {
+class ReleasedRoutesTest extends AbstractHttpTest {
 
     static Stream<Arguments> routes() {
         return Release.all().stream()

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs;
 
 import java.net.http.HttpRequest;
 import java.util.List;
@@ -10,11 +10,10 @@ import java.util.Set;
 import jakarta.ws.rs.SeBootstrap;
 import jakarta.ws.rs.core.Application;
 
-import io.idempotent.jaxrs.IdempotencyFeature;
-import io.idempotent.jaxrs.Later;
-import io.idempotent.jaxrs.OnServer;
-import io.idempotent.jaxrs.RunningServer;
-import io.idempotent.jaxrs.TestLogin;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.AsyncResource;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.jaxrs.internal.request.KeyHeader;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +28,7 @@ class ShutdownListenerTest {
     @Test
     void applicationWithoutServiceLoading_isWarnedOnce() throws Exception {
         // The applications below join the CDI container of this server, so no other test may share it.
-        try (RunningServer server = RunningServer.of(Later.class, TestLogin.class)) {
+        try (RunningServer server = RunningServer.of(AsyncResource.class, TestLogin.class)) {
             assertThat(warningsOfTwoRequests(server, true)).isEmpty();
             assertThat(warningsOfTwoRequests(server, false))
                     .singleElement()
@@ -46,7 +45,7 @@ class ShutdownListenerTest {
                                 instance.configuration().baseUri().resolve("later/suspended"))
                         .header(TestLogin.HEADER, "ann")
                         .header(KeyHeader.NAME, key + loadsServices);
-                assertThat(server.send(OnServer.post(request, "text/plain", "x"))
+                assertThat(server.send(AbstractHttpTest.post(request, "text/plain", "x"))
                                 .statusCode())
                         .isEqualTo(201);
             }
@@ -67,7 +66,7 @@ class ShutdownListenerTest {
 
         @Override
         public Set<Class<?>> getClasses() {
-            return Set.of(Later.class, TestLogin.class, IdempotencyFeature.class);
+            return Set.of(AsyncResource.class, TestLogin.class, IdempotencyFeature.class);
         }
 
         @Override

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class TokensTest {
+class TokenSigningTest {
     private static final byte[] SECRET = new byte[32];
     private static final TokenFormat.Audience ANN = new TokenFormat.Audience(Optional.of("shop"), "ann", "order");
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * the library asks the pool.
  *
  * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0. Tests: {@code callWithJpa_needsNoSecondConnection} and
- * {@code callFromAnObserverOfTheCommit_rollsBackWithIt} in {@code EnterpriseIT}. Startup warns if the server's classes
+ * {@code callFromAnObserverOfTheCommit_rollsBackWithIt} in {@code EjbTransactionsIT}. Startup warns if the server's classes
  * have changed.
  *
  * @param identity the object by which the server identifies the pool

@@ -41,7 +41,7 @@ import io.idempotent.KeyReusedException;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.Recovery;
 import io.idempotent.WhenInProgress;
-import io.idempotent.calls.Rejected;
+import io.idempotent.calls.CheckedBusinessException;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
@@ -89,7 +89,7 @@ class ReactiveCallsTest {
                 key = "#{order}",
                 payload = "#{amount}",
                 recovery = Recovery.RETRY,
-                replayOn = Rejected.class)
+                replayOn = CheckedBusinessException.class)
         public Uni<String> uni(String order, int amount, Supplier<Uni<String>> work) {
             return work.get();
         }
@@ -99,7 +99,7 @@ class ReactiveCallsTest {
                 key = "#{order}",
                 payload = "#{amount}",
                 recovery = Recovery.RETRY,
-                replayOn = Rejected.class)
+                replayOn = CheckedBusinessException.class)
         public CompletionStage<String> stage(String order, int amount, Supplier<Uni<String>> work) {
             Uni<String> started = work.get();
             return started == null ? null : started.subscribeAsCompletionStage();
@@ -326,9 +326,11 @@ class ReactiveCallsTest {
     @ParameterizedTest
     @EnumSource
     void listedException_isReplayed(Caller caller) throws Exception {
-        assertFails(call(caller, 1, () -> Uni.createFrom().failure(new Rejected("no stock"))), Rejected.class);
+        assertFails(
+                call(caller, 1, () -> Uni.createFrom().failure(new CheckedBusinessException("no stock"))),
+                CheckedBusinessException.class);
 
-        assertFails(call(caller, 1, this::counted), Rejected.class);
+        assertFails(call(caller, 1, this::counted), CheckedBusinessException.class);
         assertThat(runs).hasValue(0);
     }
 

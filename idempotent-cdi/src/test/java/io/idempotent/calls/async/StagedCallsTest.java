@@ -17,14 +17,14 @@ import jakarta.transaction.UserTransaction;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.Refusal;
 import io.idempotent.TransactionLostException;
-import io.idempotent.calls.Desk;
+import io.idempotent.calls.BookingService;
+import io.idempotent.calls.CheckedBusinessException;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Nesting;
-import io.idempotent.calls.OnStore;
 import io.idempotent.calls.Receipt;
-import io.idempotent.calls.Rejected;
 import io.idempotent.calls.StagedDesk;
 import io.idempotent.calls.Steps;
+import io.idempotent.calls.StoreKind;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Stalls;
 import org.junit.jupiter.api.Tag;
@@ -42,20 +42,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /** Idempotent methods whose results come later, on every store. */
 @Tag("slow")
 @ParameterizedClass
-@EnumSource(OnStore.class)
+@EnumSource(StoreKind.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StagedCallsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @Parameter
-    OnStore store;
+    StoreKind store;
 
-    private OnStore.Deployed deployed;
+    private StoreKind.Deployed deployed;
     private StagedDesk desk;
 
     @BeforeParameterizedClassInvocation(injectArguments = false)
     void deploy() {
-        deployed = store.deploy(StagedDesk.class, Desk.class, Ledger.class, Steps.class, Nesting.class);
+        deployed = store.deploy(StagedDesk.class, BookingService.class, Ledger.class, Steps.class, Nesting.class);
         desk = deployed.bean(StagedDesk.class);
     }
 
@@ -126,11 +126,11 @@ class StagedCallsTest {
         CompletableFuture<Receipt> outcome = new CompletableFuture<>();
         CompletionStage<Receipt> first = desk.book(order, outcome.thenApply(same -> same));
         // As thrown by a method that has waited for a Future.
-        outcome.completeExceptionally(new ExecutionException(new Rejected("no stock")));
-        assertFails(first, Rejected.class);
+        outcome.completeExceptionally(new ExecutionException(new CheckedBusinessException("no stock")));
+        assertFails(first, CheckedBusinessException.class);
 
         CompletionStage<Receipt> duplicate = book(order);
-        assertFails(duplicate, Rejected.class);
+        assertFails(duplicate, CheckedBusinessException.class);
         assertThat(deployed.rows(order)).isEqualTo(1);
     }
 

@@ -34,9 +34,9 @@ import io.idempotent.TransactionBoundary;
 import io.idempotent.TransactionLostException;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.calls.CheckedBusinessException;
+import io.idempotent.calls.EventRecorder;
 import io.idempotent.calls.Ledger;
-import io.idempotent.calls.Rejected;
-import io.idempotent.calls.Watch;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.Eventually;
@@ -54,7 +54,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /** What a batch does, whatever the store. Each test has an operation of its own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class BatchContract {
-    static final Class<?>[] BEANS = {Ledger.class, Watch.class, CallResultsContract.Inbox.class};
+    static final Class<?>[] BEANS = {Ledger.class, EventRecorder.class, CallResultsContract.Inbox.class};
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     Application application;
@@ -64,7 +64,7 @@ abstract class BatchContract {
     void define() {
         book = builder().build();
         application.execute("DELETE FROM ledger");
-        application.bean(Watch.class).forget();
+        application.bean(EventRecorder.class).forget();
     }
 
     /** What a call gets whose key another transaction has. */
@@ -104,7 +104,7 @@ abstract class BatchContract {
     }
 
     void assertEvents(Outcome... expected) {
-        Watch watch = application.bean(Watch.class);
+        EventRecorder watch = application.bean(EventRecorder.class);
         Eventually.holds(PATIENCE, () -> watch.outcomes().size() >= expected.length);
         assertThat(watch.outcomes()).containsExactlyInAnyOrder(expected);
     }
@@ -173,7 +173,7 @@ abstract class BatchContract {
     @Test
     void anyException_rollsAllBack_andReleasesAllKeys() throws Exception {
         for (Exception failure : List.of(new Exception("checked"), new IllegalStateException("unchecked"))) {
-            application.bean(Watch.class).forget();
+            application.bean(EventRecorder.class).forget();
             ItemAction<String> failing = order -> {
                 if (order.equals("b")) {
                     throw failure;
@@ -387,7 +387,7 @@ abstract class BatchContract {
         book = builder()
                 .transaction(TransactionBoundary.NOT_SUPPORTED)
                 .recovery(Recovery.RETRY)
-                .replayOn(Rejected.class)
+                .replayOn(CheckedBusinessException.class)
                 .build();
         assertThatThrownBy(() -> batch("a")).hasMessageContaining("transaction(NOT_SUPPORTED) and replayOn");
     }

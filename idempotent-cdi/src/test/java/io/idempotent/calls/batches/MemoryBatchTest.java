@@ -2,7 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.batches;
 
-import io.idempotent.calls.OnStore;
+import io.idempotent.calls.StoreKind;
 import io.idempotent.testkit.Deliveries;
 import io.idempotent.testkit.TestRecords;
 import org.junit.jupiter.api.AfterAll;
@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class MemoryBatchTest extends CallResultsContract {
     @BeforeAll
     void start() {
-        application = OnStore.MEMORY.deploy(BEANS).application();
+        application = StoreKind.MEMORY.deploy(BEANS).application();
     }
 
     @AfterAll

@@ -21,8 +21,8 @@ import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.Refusal;
 import io.idempotent.TransactionLostException;
+import io.idempotent.calls.EventRecorder;
 import io.idempotent.calls.Ledger;
-import io.idempotent.calls.Watch;
 import io.idempotent.internal.store.StaleSnapshotException;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.JtaServer.Action;
@@ -54,7 +54,7 @@ class OverlappingBatchesTest {
 
     private final OtherThread other = new OtherThread();
     private final Ledger ledger = application.bean(Ledger.class);
-    private final Watch watch = application.bean(Watch.class);
+    private final EventRecorder watch = application.bean(EventRecorder.class);
     private final IdempotentOperation<Void> book = application
             .bean(Idempotency.class)
             .operation(UUID.randomUUID().toString())
@@ -73,7 +73,7 @@ class OverlappingBatchesTest {
     @BeforeParameterizedClassInvocation
     static void start(TestDatabase database) {
         application = Application.start(
-                database, Map.of("idempotent.datasource", "default"), Ledger.class, Watch.class, Stage.class);
+                database, Map.of("idempotent.datasource", "default"), Ledger.class, EventRecorder.class, Stage.class);
         application.execute(Ledger.table(database));
     }
 

@@ -3,7 +3,7 @@
 package io.idempotent.calls.batches;
 
 import io.idempotent.Durability;
-import io.idempotent.calls.OnStore;
+import io.idempotent.calls.StoreKind;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -15,11 +15,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /** Batches beside single calls that go through Redis. */
 @Tag("slow")
 class TieredBatchTest extends CallResultsContract {
-    private OnStore.Deployed deployed;
+    private StoreKind.Deployed deployed;
 
     @BeforeAll
     void start() {
-        deployed = OnStore.TIERED.deploy(BEANS);
+        deployed = StoreKind.TIERED.deploy(BEANS);
         application = deployed.application();
     }
 

@@ -15,7 +15,7 @@ import jakarta.interceptor.InterceptorBinding;
 import io.idempotent.IdempotencyKey;
 import io.idempotent.Idempotent;
 import io.idempotent.Recovery;
-import io.idempotent.calls.Rejected;
+import io.idempotent.calls.CheckedBusinessException;
 
 /** Beans with the annotation in different places. */
 final class BindingPlaces {
@@ -132,7 +132,7 @@ final class BindingPlaces {
                 waitLimit = "PT1S",
                 retryAfter = "PT2S",
                 whenSucceeded = io.idempotent.WhenSucceeded.REPLAY,
-                replayOn = Rejected.class,
+                replayOn = CheckedBusinessException.class,
                 durability = io.idempotent.Durability.VOLATILE,
                 recovery = Recovery.RETRY,
                 lease = "PT20S",

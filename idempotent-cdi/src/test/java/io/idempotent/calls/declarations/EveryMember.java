@@ -15,8 +15,8 @@ import io.idempotent.Reconciles;
 import io.idempotent.Recovery;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.calls.CheckedBusinessException;
 import io.idempotent.calls.Ledger;
-import io.idempotent.calls.Rejected;
 import io.idempotent.spi.DoubtfulAttempt;
 import io.idempotent.spi.PrincipalResolver;
 import io.idempotent.spi.Reconciler;
@@ -57,7 +57,7 @@ class EveryMember {
             waitLimit = "PT3S",
             retryAfter = "PT4S",
             whenSucceeded = WhenSucceeded.REJECT,
-            replayOn = Rejected.class,
+            replayOn = CheckedBusinessException.class,
             durability = Durability.DURABLE,
             recovery = Recovery.RECONCILE,
             acknowledgeInDoubt = 202,

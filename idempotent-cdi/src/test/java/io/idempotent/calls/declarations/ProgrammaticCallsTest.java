@@ -24,13 +24,13 @@ import io.idempotent.Recovery;
 import io.idempotent.Refusal;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.WhenSucceeded;
-import io.idempotent.calls.Desk;
+import io.idempotent.calls.BookingService;
+import io.idempotent.calls.CheckedBusinessException;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Nesting;
-import io.idempotent.calls.OnStore;
 import io.idempotent.calls.Receipt;
-import io.idempotent.calls.Rejected;
 import io.idempotent.calls.Steps;
+import io.idempotent.calls.StoreKind;
 import io.idempotent.testing.OtherThread;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -47,24 +47,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Idempotent calls without an annotated method, on every store. */
 @ParameterizedClass
-@EnumSource(OnStore.class)
+@EnumSource(StoreKind.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ProgrammaticCallsTest {
     @Parameter
-    OnStore store;
+    StoreKind store;
 
-    private OnStore.Deployed deployed;
+    private StoreKind.Deployed deployed;
     private Idempotency idempotency;
     private IdempotentOperation<Receipt> book;
 
     @BeforeParameterizedClassInvocation(injectArguments = false)
     void deploy() {
-        deployed = store.deploy(Desk.class, Ledger.class, Steps.class, Nesting.class);
+        deployed = store.deploy(BookingService.class, Ledger.class, Steps.class, Nesting.class);
         idempotency = deployed.bean(Idempotency.class);
         book = idempotency
                 .operation("programmatic.book", Receipt.class)
                 .transaction(TransactionBoundary.REQUIRED)
-                .replayOn(Rejected.class)
+                .replayOn(CheckedBusinessException.class)
                 .build();
     }
 
@@ -160,11 +160,11 @@ class ProgrammaticCallsTest {
         book.key(anyOrder()).call(() -> booked(order));
 
         assertThatThrownBy(() -> book.key(order).call(() -> {
-                    throw new Rejected("no stock");
+                    throw new CheckedBusinessException("no stock");
                 }))
-                .isInstanceOf(Rejected.class);
+                .isInstanceOf(CheckedBusinessException.class);
         assertThatThrownBy(() -> book.key(order).call(() -> booked(order)))
-                .isInstanceOf(Rejected.class)
+                .isInstanceOf(CheckedBusinessException.class)
                 .hasMessage("no stock");
     }
 
@@ -364,7 +364,7 @@ class ProgrammaticCallsTest {
 
     @Test
     void nameOfAnAnnotatedMethod_isRejected() throws Exception {
-        deployed.bean(Desk.class).book(anyOrder(), BigDecimal.ONE);
+        deployed.bean(BookingService.class).book(anyOrder(), BigDecimal.ONE);
 
         assertThatThrownBy(() -> named("book").build())
                 .hasFieldOrPropertyWithValue("refusal", Refusal.INVALID_OPERATION)
@@ -379,7 +379,7 @@ class ProgrammaticCallsTest {
                 .isThrownBy(() -> idempotency
                         .operation(" ", Object.class)
                         .lease(Duration.ofMillis(1))
-                        .durability(store == OnStore.MEMORY ? Durability.DURABLE : Durability.AUTO)
+                        .durability(store == StoreKind.MEMORY ? Durability.DURABLE : Durability.AUTO)
                         .transaction(TransactionBoundary.CALLERS)
                         .build())
                 .satisfies(refusal -> assertThat(refusal.getMessage())

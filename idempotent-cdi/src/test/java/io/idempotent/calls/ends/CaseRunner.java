@@ -8,20 +8,20 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.OperationInProgressException;
-import io.idempotent.calls.Rejected;
+import io.idempotent.calls.CheckedBusinessException;
 
 /** Plays one cell: the call with its end, what is left, the next delivery. */
-final class Play {
+final class CaseRunner {
     /** Longer than any background work takes, on a busy machine, too. */
     private static final Duration SETTLING = Duration.ofSeconds(60);
 
     private static final long PAUSE_NANOS = Duration.ofMillis(10).toNanos();
 
-    private final Stage stage;
-    private final Cell cell;
+    private final TransactionFixture stage;
+    private final TransactionCase cell;
     private final String order = UUID.randomUUID().toString();
 
-    Play(Stage stage, Cell cell) {
+    CaseRunner(TransactionFixture stage, TransactionCase cell) {
         this.stage = stage;
         this.cell = cell;
     }
@@ -76,7 +76,7 @@ final class Play {
         try {
             cell.shape().call(stage.shapes(), order);
             answer = "result";
-        } catch (Rejected | StackOverflowError committing) {
+        } catch (CheckedBusinessException | StackOverflowError committing) {
             answer = name(committing);
         } catch (Throwable failure) {
             answer = name(failure);

@@ -26,7 +26,7 @@ final class Document {
     }
 
     /** Returns the line that the document has for a cell. Its section is a table's heading, or is listed below that. */
-    static String line(Cell cell) {
+    static String line(TransactionCase cell) {
         List<String> lines = lines();
         int section = Math.max(lines.indexOf("### " + cell.section()), lines.indexOf("- " + cell.section()));
         return lines.stream()
@@ -45,11 +45,13 @@ final class Document {
     }
 
     /** Replaces the tables with what was found, and retains the text before them. Sections with equal rows share a table. */
-    static void write(Map<Cell, String> found) throws IOException {
+    static void write(Map<TransactionCase, String> found) throws IOException {
         Map<String, List<String>> sectionsByRows = new LinkedHashMap<>();
-        Cell.all()
+        TransactionCase.all()
                 .collect(Collectors.groupingBy(
-                        Cell::section, LinkedHashMap::new, Collectors.mapping(found::get, Collectors.joining("\n"))))
+                        TransactionCase::section,
+                        LinkedHashMap::new,
+                        Collectors.mapping(found::get, Collectors.joining("\n"))))
                 .forEach((section, rows) -> sectionsByRows
                         .computeIfAbsent(rows, any -> new ArrayList<>())
                         .add(section));

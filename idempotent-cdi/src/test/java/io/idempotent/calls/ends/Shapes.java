@@ -10,9 +10,9 @@ import jakarta.transaction.UserTransaction;
 
 import io.idempotent.Idempotent;
 import io.idempotent.Recovery;
+import io.idempotent.calls.CheckedBusinessException;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Receipt;
-import io.idempotent.calls.Rejected;
 import io.idempotent.calls.Steps;
 
 import static java.math.BigDecimal.ONE;
@@ -76,7 +76,7 @@ public class Shapes {
             Receipt receipt = book(order);
             commits = true;
             return receipt;
-        } catch (Rejected | Error committing) {
+        } catch (CheckedBusinessException | Error committing) {
             commits = true;
             throw committing;
         } finally {

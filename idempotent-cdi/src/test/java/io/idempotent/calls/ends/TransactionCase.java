@@ -6,13 +6,14 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 
 /** One cell of the table of ends: a shape, called in an outer transaction or not, and what happens. */
-record Cell(Shape shape, boolean inOuter, End end) {
+record TransactionCase(Shape shape, boolean inOuter, End end) {
 
-    static Stream<Cell> all() {
+    static Stream<TransactionCase> all() {
         return Arrays.stream(Shape.values())
                 .flatMap(shape -> Stream.of(false, true)
-                        .flatMap(inOuter -> Arrays.stream(End.values()).map(end -> new Cell(shape, inOuter, end))))
-                .filter(Cell::canOccur);
+                        .flatMap(inOuter ->
+                                Arrays.stream(End.values()).map(end -> new TransactionCase(shape, inOuter, end))))
+                .filter(TransactionCase::canOccur);
     }
 
     String section() {

@@ -36,8 +36,8 @@ abstract class TransactionEndsContract {
     TestDatabase database;
 
     private final Logger complaining = Logger.getLogger("com.arjuna");
-    private final Map<Cell, String> found = new LinkedHashMap<>();
-    private Stage stage;
+    private final Map<TransactionCase, String> found = new LinkedHashMap<>();
+    private TransactionFixture stage;
 
     /** How connections are cut at COMMIT. */
     CommitCuts cuts() {
@@ -47,7 +47,7 @@ abstract class TransactionEndsContract {
     @BeforeParameterizedClassInvocation(injectArguments = false)
     void start() {
         complaining.setLevel(Level.OFF); // the ends are meant to be trouble
-        stage = new Stage(database, cuts());
+        stage = new TransactionFixture(database, cuts());
     }
 
     @AfterParameterizedClassInvocation(injectArguments = false)
@@ -56,20 +56,20 @@ abstract class TransactionEndsContract {
         complaining.setLevel(null);
         if (WRITES
                 && database == TestDatabase.POSTGRESQL
-                && found.size() == Cell.all().count()) {
+                && found.size() == TransactionCase.all().count()) {
             Document.write(found);
         }
     }
 
     /** All there are, so that the document can be written from what is found. */
-    Stream<Cell> cells() {
-        return Cell.all();
+    Stream<TransactionCase> cells() {
+        return TransactionCase.all();
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("cells")
-    void asDocumented(Cell cell) throws Exception {
-        Observed observed = new Play(stage, cell).observed();
+    void asDocumented(TransactionCase cell) throws Exception {
+        Observed observed = new CaseRunner(stage, cell).observed();
         found.put(cell, observed.line(cell.end()));
         assertPromised(cell, observed);
         if (!WRITES) {
@@ -78,7 +78,7 @@ abstract class TransactionEndsContract {
     }
 
     /** Holds whatever the document says. */
-    private static void assertPromised(Cell cell, Observed observed) {
+    private static void assertPromised(TransactionCase cell, Observed observed) {
         if (observed.redis().equals("SUCCEEDED")) {
             assertThat(observed.row())
                     .as("Redis knows no success that the database does not")

@@ -13,8 +13,8 @@ import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 
+import io.idempotent.calls.CheckedBusinessException;
 import io.idempotent.calls.Ledger;
-import io.idempotent.calls.Rejected;
 import io.idempotent.calls.Steps;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.CommitCuts;
@@ -24,14 +24,14 @@ import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.TestDatabase;
 
 /** The application in which the cells are played: Redis in front of a real database whose connections can be cut. */
-final class Stage implements AutoCloseable {
+final class TransactionFixture implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private final RedisProcess redis = RedisProcess.started();
     private final CommitCuts cuts;
     private final Application application;
 
-    Stage(TestDatabase database, CommitCuts cuts) {
+    TransactionFixture(TestDatabase database, CommitCuts cuts) {
         this.cuts = cuts;
         this.application = Application.start(
                 database,
@@ -78,7 +78,7 @@ final class Stage implements AutoCloseable {
     private void act(String order, End end) throws Exception {
         switch (end) {
             case EXCEPTION -> throw new IllegalStateException("the method failed");
-            case CHECKED -> throw new Rejected("no stock");
+            case CHECKED -> throw new CheckedBusinessException("no stock");
             case ERROR -> throw new StackOverflowError();
             case ROLLBACK_ONLY -> transaction().setRollbackOnly();
             case COMMIT_FAILS -> breakThePromise(order);

@@ -18,7 +18,7 @@ class WireCutTest extends TransactionEndsContract {
     }
 
     @Override
-    Stream<Cell> cells() {
+    Stream<TransactionCase> cells() {
         return super.cells().filter(cell -> cell.end() == End.CUT_APPLIED || cell.end() == End.CUT_LOST);
     }
 }

@@ -9,7 +9,7 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.Idempotent;
 import io.idempotent.Refusal;
 import io.idempotent.WhenSucceeded;
-import io.idempotent.calls.OnStore;
+import io.idempotent.calls.StoreKind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +34,7 @@ class CallsAfterAFailureTest {
 
     @Test
     void duplicateOfAFailureThatCommitted_isRejectedAsFailed() {
-        try (OnStore.Deployed on = OnStore.SQL.deploy(Payouts.class)) {
+        try (StoreKind.Deployed on = StoreKind.SQL.deploy(Payouts.class)) {
             Payouts payouts = on.bean(Payouts.class);
             assertThatThrownBy(() -> payouts.pay("PO-6")).isInstanceOf(AccountClosed.class);
 

@@ -16,7 +16,7 @@ import io.idempotent.Idempotent;
 import io.idempotent.Recovery;
 import io.idempotent.Refusal;
 import io.idempotent.WhenSucceeded;
-import io.idempotent.calls.Rejected;
+import io.idempotent.calls.CheckedBusinessException;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ class CheckedExceptionWarningsTest {
     static class Methods {
         @Transactional
         @Idempotent(key = "#{id}")
-        void undeclared(String id) throws Rejected {}
+        void undeclared(String id) throws CheckedBusinessException {}
 
         @Transactional(rollbackOn = IOException.class)
         @Idempotent(key = "#{id}")
@@ -49,29 +49,29 @@ class CheckedExceptionWarningsTest {
 
         @Transactional(rollbackOn = Exception.class)
         @Idempotent(key = "#{id}")
-        void rollingBack(String id) throws Rejected {}
+        void rollingBack(String id) throws CheckedBusinessException {}
 
-        @Transactional(dontRollbackOn = Rejected.class)
+        @Transactional(dontRollbackOn = CheckedBusinessException.class)
         @Idempotent(key = "#{id}")
-        void committing(String id) throws Rejected, IllegalStateException {}
+        void committing(String id) throws CheckedBusinessException, IllegalStateException {}
 
         @Transactional
-        @Idempotent(key = "#{id}", replayOn = Rejected.class)
-        void replaying(String id) throws Rejected {}
+        @Idempotent(key = "#{id}", replayOn = CheckedBusinessException.class)
+        void replaying(String id) throws CheckedBusinessException {}
 
         @Transactional
         @Idempotent(key = "#{id}", whenSucceeded = WhenSucceeded.RUN_AGAIN)
-        void storingNothing(String id) throws Rejected {}
+        void storingNothing(String id) throws CheckedBusinessException {}
 
         @Idempotent(key = "#{id}", recovery = Recovery.RETRY)
-        void withoutTransaction(String id) throws Rejected {}
+        void withoutTransaction(String id) throws CheckedBusinessException {}
     }
 
     @ApplicationScoped
     @Transactional(rollbackOn = Exception.class)
     static class DeclaredOnTheClass {
         @Idempotent(key = "#{id}")
-        void inheriting(String id) throws Rejected {}
+        void inheriting(String id) throws CheckedBusinessException {}
     }
 
     @ApplicationException(rollback = true)

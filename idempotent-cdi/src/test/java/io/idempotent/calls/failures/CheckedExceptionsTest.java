@@ -17,7 +17,7 @@ import jakarta.jms.JMSException;
 
 import io.idempotent.InDoubtException;
 import io.idempotent.Refusal;
-import io.idempotent.calls.Rejected;
+import io.idempotent.calls.CheckedBusinessException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -143,8 +143,8 @@ class CheckedExceptionsTest extends WebhookFixture {
 
     @Test
     void otherCheckedException_commitsWithAWarning_thatNamesNeitherKeyNorMessage() throws Exception {
-        assertThatThrownBy(() -> receiver.required(event, bookAndThrow(new Rejected("card 4111"))))
-                .isInstanceOf(Rejected.class);
+        assertThatThrownBy(() -> receiver.required(event, bookAndThrow(new CheckedBusinessException("card 4111"))))
+                .isInstanceOf(CheckedBusinessException.class);
 
         assertThatThrownBy(() -> receiver.required(event, this::book))
                 .hasFieldOrPropertyWithValue("refusal", Refusal.FAILED);
@@ -152,14 +152,14 @@ class CheckedExceptionsTest extends WebhookFixture {
         assertThat(warnings())
                 .singleElement()
                 .asString()
-                .contains(Rejected.class.getName(), "rollbackOn")
+                .contains(CheckedBusinessException.class.getName(), "rollbackOn")
                 .doesNotContain(event, "4111");
     }
 
     @Test
     void otherCheckedException_withRollbackOn_isNotWarnedOf() throws Exception {
-        assertThatThrownBy(() -> receiver.rollingBack(event, bookAndThrow(new Rejected("no"))))
-                .isInstanceOf(Rejected.class);
+        assertThatThrownBy(() -> receiver.rollingBack(event, bookAndThrow(new CheckedBusinessException("no"))))
+                .isInstanceOf(CheckedBusinessException.class);
 
         assertRedeliveryBooksOnce(() -> receiver.rollingBack(event, this::book));
         assertThat(warnings()).isEmpty();

@@ -14,7 +14,7 @@ import io.idempotent.Idempotency;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.calls.Ledger;
-import io.idempotent.calls.OnStore;
+import io.idempotent.calls.StoreKind;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.AfterAll;
@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class WebhookFixture {
     final UserTransaction transaction = com.arjuna.ats.jta.UserTransaction.userTransaction();
-    OnStore.Deployed on;
+    StoreKind.Deployed on;
     WebhookReceiver receiver;
     LogBook log;
     String event;
@@ -48,7 +48,7 @@ abstract class WebhookFixture {
 
     @BeforeAll
     void deploy() {
-        on = OnStore.TIERED.deploy(
+        on = StoreKind.TIERED.deploy(
                 WebhookReceiver.class,
                 WebhookReceiver.Ejb.class,
                 WebhookReceiver.Listener.class,

@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.TransactionLostException;
+import io.idempotent.calls.EventRecorder;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Steps;
-import io.idempotent.calls.Watch;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.LogBook;
 import org.assertj.core.api.ThrowingConsumer;
@@ -44,9 +44,9 @@ class FaultTolerancePlaceTest {
                 Retried.class,
                 Ledger.class,
                 Steps.class,
-                Watch.class)) {
+                EventRecorder.class)) {
             application.execute(Ledger.table(application.database()));
-            application.bean(Watch.class).forget();
+            application.bean(EventRecorder.class).forget();
             play.on(application);
         }
     }
@@ -71,7 +71,7 @@ class FaultTolerancePlaceTest {
                 assertThat(ofFailedTries(log)).singleElement().asString().contains("'retried-after-writing'");
             }
 
-            assertThat(application.bean(Watch.class).outcomes()).containsExactly(Outcome.EXECUTED);
+            assertThat(application.bean(EventRecorder.class).outcomes()).containsExactly(Outcome.EXECUTED);
             assertThat(rows(application))
                     .as("what failed tries wrote commits, too")
                     .isEqualTo(4);
@@ -89,7 +89,8 @@ class FaultTolerancePlaceTest {
                 assertThat(ofFailedTries(log)).isEmpty();
             }
 
-            assertThat(application.bean(Watch.class).outcomes()).containsExactly(Outcome.EXECUTED, Outcome.REPLAYED);
+            assertThat(application.bean(EventRecorder.class).outcomes())
+                    .containsExactly(Outcome.EXECUTED, Outcome.REPLAYED);
             assertThat(rows(application)).isOne();
         });
     }
@@ -100,7 +101,7 @@ class FaultTolerancePlaceTest {
             Retried desk = application.bean(Retried.class);
             assertThat(desk.retriedAfterWriting(ORDER, 3)).isEqualTo("done");
 
-            assertThat(application.bean(Watch.class).outcomes())
+            assertThat(application.bean(EventRecorder.class).outcomes())
                     .containsExactly(Outcome.FREED, Outcome.FREED, Outcome.FREED, Outcome.EXECUTED);
             assertThat(rows(application)).isOne();
         });
@@ -114,7 +115,7 @@ class FaultTolerancePlaceTest {
                 application -> besideAFirstTry(application, desk -> {
                     assertThat(desk.call()).isEqualTo("done");
 
-                    assertThat(application.bean(Watch.class).outcomes()).containsExactly(Outcome.EXECUTED);
+                    assertThat(application.bean(EventRecorder.class).outcomes()).containsExactly(Outcome.EXECUTED);
                     assertThat(desk.call()).isEqualTo("done");
                 }));
     }
@@ -152,7 +153,7 @@ class FaultTolerancePlaceTest {
             Retried desk = application.bean(Retried.class);
             assertThatThrownBy(() -> desk.retriedAfterWriting(ORDER, 1)).isInstanceOf(TransactionLostException.class);
 
-            assertThat(application.bean(Watch.class).outcomes()).containsExactly(Outcome.FREED);
+            assertThat(application.bean(EventRecorder.class).outcomes()).containsExactly(Outcome.FREED);
             assertThat(rows(application)).isZero();
         });
     }

@@ -15,10 +15,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.Refusal;
+import io.idempotent.calls.CheckedBusinessException;
+import io.idempotent.calls.EventRecorder;
 import io.idempotent.calls.Ledger;
-import io.idempotent.calls.Rejected;
 import io.idempotent.calls.Steps;
-import io.idempotent.calls.Watch;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.OtherThread;
@@ -40,7 +40,7 @@ class FaultToleranceTest {
     private final String order = UUID.randomUUID().toString();
     private Application application;
     private Retried desk;
-    private Watch watch;
+    private EventRecorder watch;
 
     @BeforeAll
     void start() {
@@ -49,11 +49,11 @@ class FaultToleranceTest {
                 Retried.class,
                 Ledger.class,
                 Steps.class,
-                Watch.class,
+                EventRecorder.class,
                 ManualTimeouts.class);
         application.execute(Ledger.table(application.database()));
         desk = application.bean(Retried.class);
-        watch = application.bean(Watch.class);
+        watch = application.bean(EventRecorder.class);
     }
 
     @AfterAll
@@ -85,7 +85,7 @@ class FaultToleranceTest {
     @Test
     void retriesThatAreUsedUp_endTheAttemptOnce() {
         String any = UUID.randomUUID().toString();
-        assertThatThrownBy(() -> desk.retried(any, 9)).isInstanceOf(Rejected.class);
+        assertThatThrownBy(() -> desk.retried(any, 9)).isInstanceOf(CheckedBusinessException.class);
         assertThat(desk.tries()).isEqualTo(4);
 
         assertThat(watch.outcomes()).containsExactly(Outcome.FAILED_BUT_COMMITTED);

@@ -35,9 +35,9 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.Idempotent;
 import io.idempotent.Recovery;
 import io.idempotent.Refusal;
+import io.idempotent.calls.EventRecorder;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Steps;
-import io.idempotent.calls.Watch;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OtherThread;
@@ -191,7 +191,7 @@ class InterceptorResultsTest {
 
     /** What is played in an application whose Fault Tolerance has a priority. */
     private interface Play {
-        void on(Application application, Desk desk, Watch watch) throws Exception;
+        void on(Application application, Desk desk, EventRecorder watch) throws Exception;
     }
 
     private static void at(int priority, Play play) throws Exception {
@@ -206,10 +206,10 @@ class InterceptorResultsTest {
                 LaterInterceptor.class,
                 Ledger.class,
                 Steps.class,
-                Watch.class)) {
+                EventRecorder.class)) {
             application.execute(Ledger.table(application.database()));
-            application.bean(Watch.class).forget();
-            play.on(application, application.bean(Desk.class), application.bean(Watch.class));
+            application.bean(EventRecorder.class).forget();
+            play.on(application, application.bean(Desk.class), application.bean(EventRecorder.class));
         }
     }
 

@@ -14,8 +14,8 @@ import jakarta.transaction.Transactional;
 
 import io.idempotent.Idempotent;
 import io.idempotent.Recovery;
+import io.idempotent.calls.CheckedBusinessException;
 import io.idempotent.calls.Ledger;
-import io.idempotent.calls.Rejected;
 import io.idempotent.calls.Steps;
 import org.eclipse.microprofile.faulttolerance.Asynchronous;
 import org.eclipse.microprofile.faulttolerance.Retry;
@@ -38,7 +38,7 @@ public class Retried {
     @Idempotent(name = "retried", key = "#{order}")
     public String retried(String order, int failures) throws Exception {
         if (tries.incrementAndGet() <= failures) {
-            throw new Rejected("not yet");
+            throw new CheckedBusinessException("not yet");
         }
         ledger.add(order);
         return "done";

@@ -30,8 +30,8 @@ import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Idempotent;
 import io.idempotent.IdempotentOperation;
-import io.idempotent.calls.OnStore;
 import io.idempotent.calls.Steps;
+import io.idempotent.calls.StoreKind;
 import io.idempotent.spi.Monitoring;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.LogBook;
@@ -174,8 +174,8 @@ class PeriodTest {
     @Tag("slow")
     @ParameterizedTest
     @EnumSource
-    void onEveryStore_aFailedRunIsRepeated_andALongOneIsNotOverlapped(OnStore store) throws Exception {
-        try (OnStore.Deployed deployed = store.deploy(Jobs.class, Steps.class);
+    void onEveryStore_aFailedRunIsRepeated_andALongOneIsNotOverlapped(StoreKind store) throws Exception {
+        try (StoreKind.Deployed deployed = store.deploy(Jobs.class, Steps.class);
                 OtherThread other = new OtherThread()) {
             Jobs jobs = deployed.bean(Jobs.class);
             Steps steps = deployed.bean(Steps.class);

@@ -15,7 +15,7 @@ import io.idempotent.Idempotent;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.KeyReusedException;
 import io.idempotent.OperationInProgressException;
-import io.idempotent.calls.OnStore;
+import io.idempotent.calls.StoreKind;
 import io.idempotent.testing.OtherThread;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A retry whose payload has the shape of the application's next release, on every store. */
 @ParameterizedClass
-@EnumSource(OnStore.class)
+@EnumSource(StoreKind.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ChangedPayloadTest {
     record Line(String article, int count) {}
@@ -58,9 +58,9 @@ class ChangedPayloadTest {
     }
 
     @Parameter
-    OnStore store;
+    StoreKind store;
 
-    private OnStore.Deployed deployed;
+    private StoreKind.Deployed deployed;
 
     @BeforeParameterizedClassInvocation(injectArguments = false)
     void deploy() {

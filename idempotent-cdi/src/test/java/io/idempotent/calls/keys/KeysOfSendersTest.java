@@ -24,7 +24,7 @@ import io.idempotent.Idempotent;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.KeyInvalidException;
 import io.idempotent.KeyPart;
-import io.idempotent.calls.OnStore;
+import io.idempotent.calls.StoreKind;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -123,7 +123,7 @@ public class KeysOfSendersTest {
 
     @Test
     void idAsNumberAndAsText_isOneEvent() {
-        try (OnStore.Deployed on = OnStore.SQL.deploy(Receiver.class)) {
+        try (StoreKind.Deployed on = StoreKind.SQL.deploy(Receiver.class)) {
             on.bean(Receiver.class).json(parsed("{\"data\": {\"id\": 5550001}}"));
             on.bean(Receiver.class).json(parsed("{\"data\": {\"id\": \"5550001\"}}"));
         }
@@ -132,7 +132,7 @@ public class KeysOfSendersTest {
 
     @Test
     void idInEveryTypeOfNumber_isOneEvent() {
-        try (OnStore.Deployed on = OnStore.SQL.deploy(Receiver.class)) {
+        try (StoreKind.Deployed on = StoreKind.SQL.deploy(Receiver.class)) {
             for (Object id : List.of(77, 77L, 77.0, new BigDecimal("77.00"))) {
                 on.bean(Receiver.class).map(Map.of("id", id));
             }
@@ -143,7 +143,7 @@ public class KeysOfSendersTest {
     /** Some parsers make a double of every number in a map. Beyond 2^53 that tells no two ids apart. */
     @Test
     void longIdThatBecameADouble_isRejected() {
-        try (OnStore.Deployed on = OnStore.SQL.deploy(Receiver.class)) {
+        try (StoreKind.Deployed on = StoreKind.SQL.deploy(Receiver.class)) {
             Receiver receiver = on.bean(Receiver.class);
             assertThatExceptionOfType(KeyInvalidException.class)
                     .isThrownBy(() -> receiver.map(Map.of("id", Double.valueOf("1450000000000000002"))));
@@ -153,7 +153,7 @@ public class KeysOfSendersTest {
     /** The sender calls it event_id. Zero can be an id, so the call is not rejected. */
     @Test
     void numberThatWasNeverSet_isWarnedOfOnce() {
-        try (OnStore.Deployed on = OnStore.SQL.deploy(Receiver.class);
+        try (StoreKind.Deployed on = StoreKind.SQL.deploy(Receiver.class);
                 LogBook log = LogBook.open()) {
             on.bean(Receiver.class).numbered(JSON.fromJson("{\"eventId\": 9}", Numbered.class));
             assertThat(log.warnings()).isEmpty();
@@ -172,7 +172,7 @@ public class KeysOfSendersTest {
     @Test
     void idThatBecameAUuidOrANumber_findsTheRecordOfTheString() throws Exception {
         UUID id = UUID.randomUUID();
-        try (OnStore.Deployed on = OnStore.SQL.deploy(Receiver.class)) {
+        try (StoreKind.Deployed on = StoreKind.SQL.deploy(Receiver.class)) {
             IdempotentOperation<Void> book =
                     on.bean(Idempotency.class).operation("book").build();
             book.key(id.toString(), "7", KeyPart.optional("")).run(RUNS::incrementAndGet);
@@ -186,7 +186,7 @@ public class KeysOfSendersTest {
 
     @Test
     void oneReferenceOfTwoAccounts_andAFailureBeforeASuccess_areEventsOfTheirOwn() {
-        try (OnStore.Deployed on = OnStore.SQL.deploy(Receiver.class)) {
+        try (StoreKind.Deployed on = StoreKind.SQL.deploy(Receiver.class)) {
             for (int delivery = 0; delivery < 2; delivery++) {
                 on.bean(Receiver.class).item(new Item("ShopNorth", "report_9.csv", "REPORT", true, null));
                 on.bean(Receiver.class).item(new Item("ShopSouth", "report_9.csv", "REPORT", true, null));
@@ -199,7 +199,7 @@ public class KeysOfSendersTest {
 
     @Test
     void partThatOnlySomeEventsHave_mayBeEmpty() {
-        try (OnStore.Deployed on = OnStore.SQL.deploy(Receiver.class)) {
+        try (StoreKind.Deployed on = StoreKind.SQL.deploy(Receiver.class)) {
             for (int delivery = 0; delivery < 2; delivery++) {
                 on.bean(Receiver.class).itemWithItsOriginal(new Item("Shop", "R-2", "REFUND", true, "R-1"));
                 on.bean(Receiver.class).itemWithItsOriginal(new Item("Shop", "R-1", "PAID", true, ""));
@@ -210,7 +210,7 @@ public class KeysOfSendersTest {
 
     @Test
     void oneIdOfTwoSources_isTwoEvents_whereverTheBorderLies() {
-        try (OnStore.Deployed on = OnStore.SQL.deploy(Receiver.class)) {
+        try (StoreKind.Deployed on = StoreKind.SQL.deploy(Receiver.class)) {
             for (int delivery = 0; delivery < 2; delivery++) {
                 on.bean(Receiver.class).envelope(new Envelope(URI.create("/shop/a"), "100"));
                 on.bean(Receiver.class).envelope(new Envelope(URI.create("/shop/b"), "100"));
@@ -222,7 +222,7 @@ public class KeysOfSendersTest {
 
     @Test
     void messagesWithoutAnId_areNeverTakenForEachOther() {
-        try (OnStore.Deployed on = OnStore.SQL.deploy(Receiver.class)) {
+        try (StoreKind.Deployed on = StoreKind.SQL.deploy(Receiver.class)) {
             for (String none : new String[] {null, "", " "}) {
                 assertThatExceptionOfType(KeyInvalidException.class)
                         .isThrownBy(() -> on.bean(Receiver.class).message(none));
@@ -234,7 +234,7 @@ public class KeysOfSendersTest {
     /** Where the sender gives no id, or does not sign it, the signed body is the key. */
     @Test
     void bodyOfOneKilobyte_isAKey() {
-        try (OnStore.Deployed on = OnStore.SQL.deploy(Receiver.class)) {
+        try (StoreKind.Deployed on = StoreKind.SQL.deploy(Receiver.class)) {
             on.bean(Receiver.class).body(new byte[1024]);
             on.bean(Receiver.class).body(new byte[1024]);
         }
@@ -244,7 +244,7 @@ public class KeysOfSendersTest {
     @Test
     void idOfATypeOfItsOwn_isAKey() {
         OrderId id = new OrderId(UUID.randomUUID());
-        try (OnStore.Deployed on = OnStore.SQL.deploy(Typed.class)) {
+        try (StoreKind.Deployed on = StoreKind.SQL.deploy(Typed.class)) {
             on.bean(Typed.class).order(id);
             on.bean(Typed.class).order(new OrderId(id.value()));
         }

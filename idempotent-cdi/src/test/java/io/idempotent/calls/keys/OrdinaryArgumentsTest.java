@@ -14,7 +14,7 @@ import jakarta.transaction.Transactional;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyReusedException;
-import io.idempotent.calls.OnStore;
+import io.idempotent.calls.StoreKind;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Everyday types as keys, payloads and results of intercepted methods. */
 class OrdinaryArgumentsTest {
-    private static OnStore.Deployed on;
+    private static StoreKind.Deployed on;
     private static Desk desk;
 
     record EventId(String account, long sequence) {}
@@ -62,7 +62,7 @@ class OrdinaryArgumentsTest {
 
     @BeforeAll
     static void deploy() {
-        on = OnStore.SQL.deploy(Desk.class);
+        on = StoreKind.SQL.deploy(Desk.class);
         desk = on.bean(Desk.class);
     }
 

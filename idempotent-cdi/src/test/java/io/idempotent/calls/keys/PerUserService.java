@@ -9,7 +9,7 @@ import io.idempotent.Idempotent;
 
 /** An idempotent method whose keys belong to callers. */
 @ApplicationScoped
-public class Own {
+public class PerUserService {
     @Transactional
     @Idempotent(name = "own", key = "#{order}", includePrincipal = true)
     public String own(String order, String result) {

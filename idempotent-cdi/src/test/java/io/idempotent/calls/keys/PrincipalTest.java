@@ -65,8 +65,8 @@ class PrincipalTest {
 
     @Test
     void callers_haveKeysOfTheirOwn() {
-        try (Application application = Application.start(IN_MEMORY, Own.class, Resolver.class)) {
-            Own own = application.bean(Own.class);
+        try (Application application = Application.start(IN_MEMORY, PerUserService.class, Resolver.class)) {
+            PerUserService own = application.bean(PerUserService.class);
             Resolver resolver = application.bean(Resolver.class);
             resolver.is("li");
             assertThat(own.own("1", "li's")).isEqualTo("li's");
@@ -79,8 +79,8 @@ class PrincipalTest {
 
     @Test
     void anonymousCaller_isRejected_evenIfTheKeyIsKnown() {
-        try (Application application = Application.start(IN_MEMORY, Own.class, Resolver.class)) {
-            Own own = application.bean(Own.class);
+        try (Application application = Application.start(IN_MEMORY, PerUserService.class, Resolver.class)) {
+            PerUserService own = application.bean(PerUserService.class);
             Resolver resolver = application.bean(Resolver.class);
             resolver.is("li");
             own.own("1", "li's");
@@ -95,8 +95,8 @@ class PrincipalTest {
     @ValueSource(strings = {"anonymous", "ANONYMOUS", "UNAUTHENTICATED", "<ANONYMOUS>", ""})
     @Tag("slow")
     void containersPrincipal_isAskedWhereThereIsNoResolver(String nobody) {
-        try (Application application = Application.start(IN_MEMORY, Own.class, Server.class)) {
-            Own own = application.bean(Own.class);
+        try (Application application = Application.start(IN_MEMORY, PerUserService.class, Server.class)) {
+            PerUserService own = application.bean(PerUserService.class);
             Server server = application.bean(Server.class);
             server.is(nobody);
             assertThatThrownBy(() -> own.own("1", "")).hasFieldOrPropertyWithValue("refusal", Refusal.ANONYMOUS);
@@ -124,8 +124,8 @@ class PrincipalTest {
 
     @Test
     void missingPrincipalResolver_isRejected() {
-        assertThatThrownBy(() -> Application.start(IN_MEMORY, Own.class))
-                .hasMessageContaining("IDEMPOTENT-119 " + Own.class.getName() + "#own(String, String)")
+        assertThatThrownBy(() -> Application.start(IN_MEMORY, PerUserService.class))
+                .hasMessageContaining("IDEMPOTENT-119 " + PerUserService.class.getName() + "#own(String, String)")
                 .hasMessageContaining("io.idempotent.spi.PrincipalResolver");
         try (Application application = Application.start(IN_MEMORY)) {
             assertThatThrownBy(() -> application
@@ -180,9 +180,9 @@ class PrincipalTest {
     /** Release 1.1 asked only the container, and a retry must find the record that it has stored. */
     @Test
     void containersPrincipal_comesBeforeThatOfTheRequest() {
-        try (Application application = Application.start(IN_MEMORY, Own.class, Server.class);
+        try (Application application = Application.start(IN_MEMORY, PerUserService.class, Server.class);
                 LogBook log = LogBook.open()) {
-            Own own = application.bean(Own.class);
+            PerUserService own = application.bean(PerUserService.class);
             Server server = application.bean(Server.class);
             server.is("gateway");
             own.own("1", "gateway's");

@@ -21,7 +21,7 @@ import jakarta.transaction.Transactional;
 
 import io.idempotent.Idempotent;
 import io.idempotent.OperationInProgressException;
-import io.idempotent.calls.Desk;
+import io.idempotent.calls.BookingService;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Receipt;
 import io.idempotent.calls.Steps;
@@ -75,7 +75,11 @@ class ZonesTest {
     @BeforeEach
     void start() {
         application = Application.start(
-                Map.of("idempotent.datasource", "default"), Desk.class, Ledger.class, Steps.class, Dated.class);
+                Map.of("idempotent.datasource", "default"),
+                BookingService.class,
+                Ledger.class,
+                Steps.class,
+                Dated.class);
         application.execute(Ledger.table(application.database()));
     }
 
@@ -97,7 +101,7 @@ class ZonesTest {
             entered.countDown();
             assertThat(release.await(240, TimeUnit.SECONDS)).isTrue();
         });
-        Desk desk = application.bean(Desk.class);
+        BookingService desk = application.bean(BookingService.class);
         inZone(ZONES.get(0));
         try (OtherThread owner = new OtherThread()) {
             Future<Receipt> first = owner.begins(() -> desk.book("1", BigDecimal.ONE));

@@ -19,14 +19,14 @@ import io.idempotent.KeyReusedException;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.Refusal;
 import io.idempotent.StoreUnavailableException;
-import io.idempotent.calls.Desk;
+import io.idempotent.calls.BookingService;
+import io.idempotent.calls.CheckedBusinessException;
+import io.idempotent.calls.EventRecorder;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Nesting;
-import io.idempotent.calls.OnStore;
-import io.idempotent.calls.Refused;
-import io.idempotent.calls.Rejected;
 import io.idempotent.calls.Steps;
-import io.idempotent.calls.Watch;
+import io.idempotent.calls.StoreKind;
+import io.idempotent.calls.UncheckedBusinessException;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.OtherThread;
 import io.idempotent.testing.RedisProcess;
@@ -47,28 +47,28 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 /** Every outcome is reported once, and an observer that fails changes nothing. */
 @Tag("slow")
 @ParameterizedClass
-@EnumSource(OnStore.class)
+@EnumSource(StoreKind.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EventsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @Parameter
-    OnStore store;
+    StoreKind store;
 
     private final String order = UUID.randomUUID().toString();
-    private OnStore.Deployed deployed;
-    private Watch watch;
-    private Desk desk;
+    private StoreKind.Deployed deployed;
+    private EventRecorder watch;
+    private BookingService desk;
 
     @BeforeParameterizedClassInvocation(injectArguments = false)
     void deploy() {
         deployed = newDeployment();
-        watch = deployed.bean(Watch.class);
-        desk = deployed.bean(Desk.class);
+        watch = deployed.bean(EventRecorder.class);
+        desk = deployed.bean(BookingService.class);
     }
 
-    private OnStore.Deployed newDeployment() {
-        return store.deploy(Desk.class, Ledger.class, Steps.class, Nesting.class, Watch.class);
+    private StoreKind.Deployed newDeployment() {
+        return store.deploy(BookingService.class, Ledger.class, Steps.class, Nesting.class, EventRecorder.class);
     }
 
     @AfterParameterizedClassInvocation(injectArguments = false)
@@ -149,9 +149,9 @@ class EventsTest {
         fails(committing, () -> desk.book(committed, BigDecimal.ONE));
         assertThatThrownBy(() -> desk.book(committed, BigDecimal.ONE))
                 .hasFieldOrPropertyWithValue("refusal", Refusal.FAILED);
-        Rejected listed = new Rejected("no");
+        CheckedBusinessException listed = new CheckedBusinessException("no");
         fails(listed, () -> desk.rejectable(on(throwing(listed))));
-        Refused listedAndRolledBack = new Refused("no");
+        UncheckedBusinessException listedAndRolledBack = new UncheckedBusinessException("no");
         fails(listedAndRolledBack, () -> desk.rejectable(on(throwing(listedAndRolledBack))));
 
         assertThat(watch.outcomes())
@@ -195,7 +195,7 @@ class EventsTest {
         assertThat(watch.outcomes())
                 .filteredOn(outcome -> outcome != Outcome.IN_PROGRESS)
                 .containsExactlyElementsOf(
-                        store == OnStore.REDIS
+                        store == StoreKind.REDIS
                                 ? List.of(Outcome.EXECUTED, Outcome.LEASE_LOST)
                                 : List.of(Outcome.TAKEN_OVER, Outcome.EXECUTED, Outcome.LEASE_LOST));
     }
@@ -219,7 +219,7 @@ class EventsTest {
 
     @Test
     void resultThatCannotBeReadAnyMore() throws Exception {
-        assumeThat(store).as("the memory store cannot fail").isNotEqualTo(OnStore.MEMORY);
+        assumeThat(store).as("the memory store cannot fail").isNotEqualTo(StoreKind.MEMORY);
         String key = UUID.randomUUID().toString();
         deployed.redis().ifPresent(redis -> redis.command("FLUSHALL"));
         desk.book(key, BigDecimal.ONE);
@@ -248,17 +248,17 @@ class EventsTest {
 
     @Test
     void storeThatIsAway() {
-        assumeThat(store).as("the memory store cannot fail").isNotEqualTo(OnStore.MEMORY);
-        try (OnStore.Deployed own = newDeployment()) {
+        assumeThat(store).as("the memory store cannot fail").isNotEqualTo(StoreKind.MEMORY);
+        try (StoreKind.Deployed own = newDeployment()) {
             if (store.isDurable()) {
                 own.application().execute("ALTER TABLE idempotency_reservation RENAME TO elsewhere");
             } else {
                 own.redis().ifPresent(RedisProcess::close);
             }
-            assertThatThrownBy(() -> own.bean(Desk.class).book(order, BigDecimal.ONE))
+            assertThatThrownBy(() -> own.bean(BookingService.class).book(order, BigDecimal.ONE))
                     .isInstanceOf(StoreUnavailableException.class);
 
-            assertThat(own.bean(Watch.class).outcomes()).containsExactly(Outcome.UNAVAILABLE);
+            assertThat(own.bean(EventRecorder.class).outcomes()).containsExactly(Outcome.UNAVAILABLE);
         }
     }
 

@@ -26,10 +26,10 @@ import io.idempotent.Refusal;
 import io.idempotent.calls.Channel;
 import io.idempotent.calls.ChargeDesk;
 import io.idempotent.calls.Checked;
+import io.idempotent.calls.EventRecorder;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Receipt;
 import io.idempotent.calls.Steps;
-import io.idempotent.calls.Watch;
 import io.idempotent.spi.Doubt;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.Eventually;
@@ -98,7 +98,7 @@ class ReconciledCallsTest {
         private Application application;
         private ChargeDesk desk;
         private Channel channel;
-        private Watch watch;
+        private EventRecorder watch;
         private String order = "";
 
         Contract(TestDatabase database, Map<String, String> store, boolean behindRedis) {
@@ -125,11 +125,11 @@ class ReconciledCallsTest {
                     Checked.Door.class,
                     Ledger.class,
                     Steps.class,
-                    Watch.class);
+                    EventRecorder.class);
             application.execute(Ledger.table(database));
             desk = application.bean(ChargeDesk.class);
             channel = application.bean(Channel.class);
-            watch = application.bean(Watch.class);
+            watch = application.bean(EventRecorder.class);
         }
 
         @AfterAll

@@ -26,10 +26,10 @@ import io.idempotent.OperationInProgressException;
 import io.idempotent.Recovery;
 import io.idempotent.Refusal;
 import io.idempotent.ResultNotStorableException;
+import io.idempotent.calls.EventRecorder;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Receipt;
 import io.idempotent.calls.Steps;
-import io.idempotent.calls.Watch;
 import io.idempotent.spi.Verdict;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.LogBook;
@@ -56,7 +56,7 @@ class RecordsTest {
             Bank.Charges.class,
             Ledger.class,
             Steps.class,
-            Watch.class);
+            EventRecorder.class);
     private final IdempotencyRecords records = application.bean(IdempotencyRecords.class);
     private final Bank bank = application.bean(Bank.class);
     private String order = "";
@@ -121,7 +121,7 @@ class RecordsTest {
     @BeforeEach
     void anotherOrder() {
         order = UUID.randomUUID().toString();
-        application.bean(Watch.class).forget();
+        application.bean(EventRecorder.class).forget();
     }
 
     private IdempotencyRecord inDoubt() {
@@ -180,7 +180,7 @@ class RecordsTest {
         assertThat(find().state()).isEqualTo(State.SUCCEEDED);
         assertThat(find().note()).hasValue("happened, says anna: " + WHY);
         assertThat(find().since()).isAfterOrEqualTo(doubt.since());
-        assertThat(application.bean(Watch.class).outcomes()).contains(Outcome.FOUND_DONE);
+        assertThat(application.bean(EventRecorder.class).outcomes()).contains(Outcome.FOUND_DONE);
         assertThat(records.free(doubt.id(), "ben", WHY)).isFalse();
         assertThat(records.childKey(doubt.id(), "charge")).isEmpty();
         assertThatThrownBy(() -> records.free(find().id(), "ben", WHY)).isInstanceOf(IllegalStateException.class);

@@ -18,7 +18,7 @@ import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
 import io.idempotent.Refusal;
-import io.idempotent.calls.Rejected;
+import io.idempotent.calls.CheckedBusinessException;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
@@ -80,9 +80,9 @@ class RunAgainAndEraseTest {
         }
 
         @Transactional(rollbackOn = Exception.class)
-        @Idempotent(name = "check", key = "#{address}", replayOn = Rejected.class)
-        void check(String address) throws Rejected {
-            throw new Rejected(address);
+        @Idempotent(name = "check", key = "#{address}", replayOn = CheckedBusinessException.class)
+        void check(String address) throws CheckedBusinessException {
+            throw new CheckedBusinessException(address);
         }
     }
 
@@ -183,7 +183,7 @@ class RunAgainAndEraseTest {
     @Test
     void failedCall_isListed_andRunsAgain() throws Exception {
         mail.welcome(address);
-        assertThatExceptionOfType(Rejected.class).isThrownBy(() -> mail.check(address));
+        assertThatExceptionOfType(CheckedBusinessException.class).isThrownBy(() -> mail.check(address));
         assertThatExceptionOfType(Bounced.class).isThrownBy(() -> mail.send(address, true));
 
         assertThat(records.failed(10)).containsExactly(find("send"));
@@ -216,7 +216,7 @@ class RunAgainAndEraseTest {
 
     @Test
     void erasedException_doesNotBecomeASuccess() {
-        assertThatExceptionOfType(Rejected.class).isThrownBy(() -> mail.check(address));
+        assertThatExceptionOfType(CheckedBusinessException.class).isThrownBy(() -> mail.check(address));
 
         assertThat(records.erase(find("check").id(), "olga", "request 17")).isTrue();
 

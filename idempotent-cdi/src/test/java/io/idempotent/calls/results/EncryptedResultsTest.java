@@ -9,7 +9,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 
 import io.idempotent.Idempotent;
-import io.idempotent.calls.Rejected;
+import io.idempotent.calls.CheckedBusinessException;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.Test;
@@ -24,10 +24,10 @@ class EncryptedResultsTest {
     @ApplicationScoped
     static class Cards {
         @Transactional
-        @Idempotent(name = "card", key = "#{order}", replayOn = Rejected.class)
-        public Card card(String order) throws Rejected {
+        @Idempotent(name = "card", key = "#{order}", replayOn = CheckedBusinessException.class)
+        public Card card(String order) throws CheckedBusinessException {
             if (order.equals("rejected")) {
-                throw new Rejected("TOPSECRET");
+                throw new CheckedBusinessException("TOPSECRET");
             }
             return new Card("A", "TOPSECRET");
         }
@@ -50,7 +50,7 @@ class EncryptedResultsTest {
             for (int call = 0; call < 2; call++) {
                 assertThat(cards.card("1")).isEqualTo(new Card("A", "TOPSECRET"));
                 assertThatThrownBy(() -> cards.card("rejected"))
-                        .isInstanceOf(Rejected.class)
+                        .isInstanceOf(CheckedBusinessException.class)
                         .hasMessage("TOPSECRET");
             }
             assertThat(application.number("SELECT COUNT(*) FROM idempotency_reservation WHERE result IS NOT NULL"))

@@ -22,8 +22,8 @@ import io.idempotent.Reconciles;
 import io.idempotent.Recovery;
 import io.idempotent.Refusal;
 import io.idempotent.TransactionBoundary;
-import io.idempotent.calls.OnStore;
-import io.idempotent.calls.Rejected;
+import io.idempotent.calls.CheckedBusinessException;
+import io.idempotent.calls.StoreKind;
 import io.idempotent.spi.DoubtfulAttempt;
 import io.idempotent.spi.Reconciler;
 import io.idempotent.spi.ResultCodec;
@@ -50,20 +50,20 @@ public class EncryptionTest {
     @ParameterizedTest
     @EnumSource(names = {"MEMORY", "REDIS", "TIERED"})
     @Tag("slow")
-    void largestResultAndException_areReplayed(OnStore store) throws Exception {
-        try (OnStore.Deployed deployed = store.deploy(SETTINGS)) {
+    void largestResultAndException_areReplayed(StoreKind store) throws Exception {
+        try (StoreKind.Deployed deployed = store.deploy(SETTINGS)) {
             IdempotentOperation<String> pay = deployed.bean(Idempotency.class)
                     .operation("pay", String.class)
-                    .replayOn(Rejected.class)
+                    .replayOn(CheckedBusinessException.class)
                     .build();
             String largest = SECRET + "x".repeat(9998 - SECRET.length());
 
             for (int call = 0; call < 2; call++) {
                 assertThat(pay.key("paid").call(() -> run(largest))).isEqualTo(largest);
                 assertThatThrownBy(() -> pay.key("rejected").call(() -> {
-                            throw new Rejected(run(SECRET));
+                            throw new CheckedBusinessException(run(SECRET));
                         }))
-                        .isInstanceOf(Rejected.class)
+                        .isInstanceOf(CheckedBusinessException.class)
                         .hasMessage(SECRET);
             }
 
@@ -82,7 +82,7 @@ public class EncryptionTest {
 
     @Test
     void resultsOfReconcilerAndOperator_areEncrypted() throws Exception {
-        try (OnStore.Deployed deployed = OnStore.SQL.deploy(SETTINGS, Provider.class)) {
+        try (StoreKind.Deployed deployed = StoreKind.SQL.deploy(SETTINGS, Provider.class)) {
             IdempotencyRecords records = deployed.bean(IdempotencyRecords.class);
             IdempotentOperation<String> pay = deployed.bean(Idempotency.class)
                     .operation("pay", String.class)
@@ -111,7 +111,7 @@ public class EncryptionTest {
     /** The codec accepts any bytes, so only the cipher can notice. */
     @Test
     void swappedResult_isGone_andDoesNotRunAgain() throws Exception {
-        try (OnStore.Deployed deployed = OnStore.SQL.deploy(SETTINGS, RawCodec.class);
+        try (StoreKind.Deployed deployed = StoreKind.SQL.deploy(SETTINGS, RawCodec.class);
                 LogBook log = LogBook.open()) {
             IdempotentOperation<String> pay = deployed.bean(Idempotency.class)
                     .operation("pay", String.class)
@@ -140,7 +140,7 @@ public class EncryptionTest {
     void unencryptedResult_isGone_ifTheSettingRejectsIt_andDoesNotRunAgain() throws Exception {
         Map<String, String> settings = new HashMap<>(SETTINGS);
         settings.put("idempotent.encryption.reject-unencrypted", "true");
-        try (OnStore.Deployed deployed = OnStore.SQL.deploy(settings)) {
+        try (StoreKind.Deployed deployed = StoreKind.SQL.deploy(settings)) {
             IdempotentOperation<String> pay = deployed.bean(Idempotency.class)
                     .operation("pay", String.class)
                     .build();

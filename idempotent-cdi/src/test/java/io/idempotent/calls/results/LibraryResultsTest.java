@@ -17,7 +17,7 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.Mixin;
 import io.idempotent.Idempotent;
 import io.idempotent.ResultNotStorableException;
-import io.idempotent.calls.OnStore;
+import io.idempotent.calls.StoreKind;
 import org.javamoney.moneta.FastMoney;
 import org.javamoney.moneta.Money;
 import org.junit.jupiter.api.Test;
@@ -63,7 +63,7 @@ class LibraryResultsTest {
 
     @Test
     void duplicates_getEqualResults() {
-        try (OnStore.Deployed on = OnStore.SQL.deploy(Quotes.class, LibraryResults.class)) {
+        try (StoreKind.Deployed on = StoreKind.SQL.deploy(Quotes.class, LibraryResults.class)) {
             Quotes quotes = on.bean(Quotes.class);
             for (Function<String, Object> method :
                     List.<Function<String, Object>>of(quotes::message, quotes::empty, quotes::amount, quotes::map)) {

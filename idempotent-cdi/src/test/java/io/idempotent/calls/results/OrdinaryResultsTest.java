@@ -12,7 +12,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 
 import io.idempotent.Idempotent;
-import io.idempotent.calls.OnStore;
+import io.idempotent.calls.StoreKind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -129,7 +129,7 @@ public class OrdinaryResultsTest {
     }
 
     private static <T> void assertGivenAgain(Class<T> bean, Function<T, Object> call) {
-        try (OnStore.Deployed on = OnStore.SQL.deploy(bean)) {
+        try (StoreKind.Deployed on = StoreKind.SQL.deploy(bean)) {
             Object first = call.apply(on.bean(bean));
             assertThat(call.apply(on.bean(bean))).usingRecursiveComparison().isEqualTo(first);
         }

@@ -14,7 +14,7 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.ResultNotStorableException;
 import io.idempotent.calls.Ledger;
-import io.idempotent.calls.OnStore;
+import io.idempotent.calls.StoreKind;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,11 +27,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** A duplicate gets what the first caller got, or is rejected: never nulls, and never what was meant for one caller. */
 @ParameterizedClass
-@EnumSource(OnStore.class)
+@EnumSource(StoreKind.class)
 @Tag("slow")
 class ResultKindsTest {
     @Parameter
-    OnStore store;
+    StoreKind store;
 
     private static String any() {
         return UUID.randomUUID().toString();
@@ -39,7 +39,7 @@ class ResultKindsTest {
 
     @Test
     void everyKind_comesBackAsItWas() throws Exception {
-        try (OnStore.Deployed deployed = store.deploy(ResultKinds.Right.class, Ledger.class)) {
+        try (StoreKind.Deployed deployed = store.deploy(ResultKinds.Right.class, Ledger.class)) {
             ResultKinds.Right bean = deployed.bean(ResultKinds.Right.class);
             List<Method> methods = Arrays.stream(ResultKinds.Right.class.getDeclaredMethods())
                     .filter(method -> Modifier.isPublic(method.getModifiers()))
@@ -65,7 +65,7 @@ class ResultKindsTest {
 
     @Test
     void lossyResult_isRejectedAndRolledBack_orGoneIfTheEffectRemains() throws Exception {
-        try (OnStore.Deployed deployed = store.deploy(ResultKinds.Wrong.class, Ledger.class)) {
+        try (StoreKind.Deployed deployed = store.deploy(ResultKinds.Wrong.class, Ledger.class)) {
             ResultKinds.Wrong bean = deployed.bean(ResultKinds.Wrong.class);
             String order = any();
             assertThatExceptionOfType(ResultNotStorableException.class).isThrownBy(() -> bean.subclass(order));
@@ -82,7 +82,7 @@ class ResultKindsTest {
 
     @Test
     void whatNoDuplicateGets_mayBeAnything_andIsNotStored() throws Exception {
-        try (OnStore.Deployed deployed = store.deploy(ResultKinds.Never.class, Ledger.class)) {
+        try (StoreKind.Deployed deployed = store.deploy(ResultKinds.Never.class, Ledger.class)) {
             ResultKinds.Never bean = deployed.bean(ResultKinds.Never.class);
             String order = any();
             assertThat(bean.secret(order)).isEqualTo("TOPSECRET");

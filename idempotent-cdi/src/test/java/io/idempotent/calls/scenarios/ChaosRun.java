@@ -26,7 +26,7 @@ import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Receipt;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.CommitCuts;
-import io.idempotent.testing.Crowd;
+import io.idempotent.testing.ConcurrentCalls;
 import io.idempotent.testing.CuttingDriver;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.RedisProcess;
@@ -173,7 +173,7 @@ final class ChaosRun implements AutoCloseable {
     /** Lets everything happen for a while, then compares the ledger with the results. */
     List<String> violationsAfter(Duration length) throws Exception {
         long end = System.nanoTime() + length.toNanos();
-        Crowd.once(CHANNELS + 1, length.plus(PATIENCE.multipliedBy(2)), member -> {
+        ConcurrentCalls.once(CHANNELS + 1, length.plus(PATIENCE.multipliedBy(2)), member -> {
             while (System.nanoTime() - end < 0) {
                 if (member == CHANNELS) {
                     troubleRedis();

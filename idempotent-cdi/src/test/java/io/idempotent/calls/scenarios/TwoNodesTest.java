@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.idempotent.OperationInProgressException;
 import io.idempotent.Refusal;
-import io.idempotent.calls.Desk;
+import io.idempotent.calls.BookingService;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Receipt;
 import io.idempotent.calls.Steps;
@@ -64,7 +64,7 @@ class TwoNodesTest {
 
     private Application node(String url) {
         return Application.startNode(
-                TestDatabase.H2, JtaServer.pool(url, 60), redis, Desk.class, Ledger.class, Steps.class);
+                TestDatabase.H2, JtaServer.pool(url, 60), redis, BookingService.class, Ledger.class, Steps.class);
     }
 
     private Application node(int caller) {
@@ -91,7 +91,7 @@ class TwoNodesTest {
         CountDownLatch refused = new CountDownLatch(CALLERS - 1);
         List<Future<Optional<Receipt>>> answers = new ArrayList<>();
         for (int i = 0; i < CALLERS; i++) {
-            Desk desk = node(i).bean(Desk.class);
+            BookingService desk = node(i).bean(BookingService.class);
             answers.add(threads.submit(() -> bookedOrRefused(desk, order, refused)));
         }
         assertThat(entered.await(240, TimeUnit.SECONDS)).isTrue();
@@ -105,13 +105,15 @@ class TwoNodesTest {
         }
         assertThat(receipts).hasSize(1);
         for (int i = 1; i < CALLERS; i++) {
-            assertThat(node(i).bean(Desk.class).book(order, BigDecimal.ONE)).isEqualTo(receipts.get(0));
+            assertThat(node(i).bean(BookingService.class).book(order, BigDecimal.ONE))
+                    .isEqualTo(receipts.get(0));
         }
         assertThat(inside).hasValue(1);
         assertThat(rows(order)).isEqualTo(1);
     }
 
-    private static Optional<Receipt> bookedOrRefused(Desk desk, String order, CountDownLatch refused) throws Exception {
+    private static Optional<Receipt> bookedOrRefused(BookingService desk, String order, CountDownLatch refused)
+            throws Exception {
         try {
             return Optional.of(desk.book(order, BigDecimal.ONE));
         } catch (OperationInProgressException inProgress) {
@@ -130,7 +132,8 @@ class TwoNodesTest {
             assertThat(release.await(240, TimeUnit.SECONDS)).isTrue();
         });
         try (OtherThread owner = new OtherThread()) {
-            Future<Receipt> late = owner.begins(() -> a.bean(Desk.class).bookOnAShortLease(order));
+            Future<Receipt> late =
+                    owner.begins(() -> a.bean(BookingService.class).bookOnAShortLease(order));
             assertThat(entered.await(240, TimeUnit.SECONDS)).isTrue();
             Receipt taken = takenOver(order);
             release.countDown();
@@ -141,8 +144,8 @@ class TwoNodesTest {
                     .hasFieldOrPropertyWithValue("refusal", Refusal.LEASE_LOST);
             assertThat(rows(order)).isEqualTo(1);
             a.bean(Steps.class).clear(order);
-            assertThat(a.bean(Desk.class).bookOnAShortLease(order)).isEqualTo(taken);
-            assertThat(b.bean(Desk.class).bookOnAShortLease(order)).isEqualTo(taken);
+            assertThat(a.bean(BookingService.class).bookOnAShortLease(order)).isEqualTo(taken);
+            assertThat(b.bean(BookingService.class).bookOnAShortLease(order)).isEqualTo(taken);
         }
     }
 
@@ -151,7 +154,7 @@ class TwoNodesTest {
         long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (System.nanoTime() - until < 0) {
             try {
-                return b.bean(Desk.class).bookOnAShortLease(order);
+                return b.bean(BookingService.class).bookOnAShortLease(order);
             } catch (OperationInProgressException inProgress) {
                 Thread.onSpinWait();
             }

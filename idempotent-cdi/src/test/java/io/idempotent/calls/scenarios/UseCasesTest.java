@@ -11,9 +11,9 @@ import java.util.concurrent.TimeUnit;
 
 import io.idempotent.OperationInProgressException;
 import io.idempotent.calls.Ledger;
-import io.idempotent.calls.OnStore;
 import io.idempotent.calls.Steps;
-import io.idempotent.testing.Crowd;
+import io.idempotent.calls.StoreKind;
+import io.idempotent.testing.ConcurrentCalls;
 import io.idempotent.testing.OtherThread;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,14 +30,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
-class SystemsTest {
+class UseCasesTest {
     private static final int READERS = 50;
 
-    private OnStore.Deployed deployed;
+    private StoreKind.Deployed deployed;
 
     @BeforeAll
     void deploy() {
-        deployed = OnStore.TIERED.deploy(
+        deployed = StoreKind.TIERED.deploy(
                 Ledger.class,
                 Steps.class,
                 Systems.Erp.class,
@@ -136,7 +136,7 @@ class SystemsTest {
     @Test
     void cacheThatManyReadersMiss_isRebuiltOnce() throws Exception {
         Systems.Cache cache = deployed.bean(Systems.Cache.class);
-        Crowd.once(
+        ConcurrentCalls.once(
                 READERS,
                 Duration.ofSeconds(60),
                 reader -> assertThat(cache.rebuild("prices")).isEqualTo("prices 1"));

@@ -33,13 +33,13 @@ import io.idempotent.Refusal;
 import io.idempotent.ResultNotStorableException;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionLostException;
-import io.idempotent.calls.Desk;
+import io.idempotent.calls.BookingService;
+import io.idempotent.calls.CheckedBusinessException;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Nesting;
 import io.idempotent.calls.Receipt;
-import io.idempotent.calls.Refused;
-import io.idempotent.calls.Rejected;
 import io.idempotent.calls.Steps;
+import io.idempotent.calls.UncheckedBusinessException;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.OtherThread;
@@ -63,7 +63,7 @@ abstract class IdempotentCallsContract {
 
     private ExecutorService threads;
     private Application application;
-    private Desk desk;
+    private BookingService desk;
 
     /** Starts the application on the store under test, with these bean classes. */
     abstract Application start(Class<?>... beans);
@@ -74,9 +74,9 @@ abstract class IdempotentCallsContract {
     @BeforeAll
     void startApplication() {
         threads = Executors.newCachedThreadPool();
-        application = start(Desk.class, Ledger.class, Steps.class, Nesting.class);
+        application = start(BookingService.class, Ledger.class, Steps.class, Nesting.class);
         application.execute(Ledger.table(application.database()));
-        desk = application.bean(Desk.class);
+        desk = application.bean(BookingService.class);
     }
 
     @AfterAll
@@ -370,7 +370,7 @@ abstract class IdempotentCallsContract {
     @Test
     void checkedExceptionThatCommitted_isDone_andNeverRunsAgain() throws Exception {
         String order = anyOrder();
-        Rejected failure = new Rejected("after the write");
+        CheckedBusinessException failure = new CheckedBusinessException("after the write");
         on(order, () -> {
             throw failure;
         });
@@ -418,13 +418,13 @@ abstract class IdempotentCallsContract {
     void listedCheckedException_isReplayed() throws Exception {
         String order = anyOrder();
         on(order, () -> {
-            throw new Rejected("no stock");
+            throw new CheckedBusinessException("no stock");
         });
-        assertThatThrownBy(() -> desk.rejectable(order)).isInstanceOf(Rejected.class);
+        assertThatThrownBy(() -> desk.rejectable(order)).isInstanceOf(CheckedBusinessException.class);
 
         nothingOn(order);
         assertThatThrownBy(() -> desk.rejectable(order))
-                .isExactlyInstanceOf(Rejected.class)
+                .isExactlyInstanceOf(CheckedBusinessException.class)
                 .hasMessage("no stock");
         assertThat(rows(order)).isEqualTo(1);
     }
@@ -433,14 +433,14 @@ abstract class IdempotentCallsContract {
     void listedExceptionThatRolledBack_isReplayedToo() throws Exception {
         String order = anyOrder();
         on(order, () -> {
-            throw new Refused("credit limit");
+            throw new UncheckedBusinessException("credit limit");
         });
-        assertThatThrownBy(() -> desk.rejectable(order)).isInstanceOf(Refused.class);
+        assertThatThrownBy(() -> desk.rejectable(order)).isInstanceOf(UncheckedBusinessException.class);
         assertThat(rows(order)).isZero();
 
         nothingOn(order);
         assertThatThrownBy(() -> desk.rejectable(order))
-                .isExactlyInstanceOf(Refused.class)
+                .isExactlyInstanceOf(UncheckedBusinessException.class)
                 .hasMessage("credit limit");
         assertThat(rows(order)).isZero();
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.idempotent.OperationInProgressException;
-import io.idempotent.calls.Desk;
+import io.idempotent.calls.BookingService;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.OnRedis;
 import io.idempotent.calls.Receipt;
@@ -61,7 +61,7 @@ class ManyWaitersTest {
 
     @Test
     void allGetTheResult_soonAfterItIsThere() throws Exception {
-        Desk desk = on.application().bean(Desk.class);
+        BookingService desk = on.application().bean(BookingService.class);
         List<Future<Receipt>> answers = new ArrayList<>();
         answers.add(threads.submit(() -> desk.bookWaiting(order, BigDecimal.TEN)));
         assertThat(entered.await(240, TimeUnit.SECONDS)).isTrue();
@@ -79,7 +79,7 @@ class ManyWaitersTest {
 
     @Test
     void allAreRejectedAtTheirLimit_ifTheFirstCallDoesNotEnd() throws Exception {
-        Desk desk = on.application().bean(Desk.class);
+        BookingService desk = on.application().bean(BookingService.class);
         Future<Receipt> first = threads.submit(() -> desk.bookWaitingShortly(order, BigDecimal.TEN));
         assertThat(entered.await(240, TimeUnit.SECONDS)).isTrue();
         List<Future<?>> answers = new ArrayList<>();

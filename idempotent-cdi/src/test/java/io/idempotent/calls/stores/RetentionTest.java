@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.idempotent.calls.Desk;
+import io.idempotent.calls.BookingService;
 import io.idempotent.calls.OnRedis;
 import io.idempotent.calls.Receipt;
 import io.idempotent.testing.Eventually;
@@ -49,9 +49,12 @@ class RetentionTest {
     @Test
     void anOperationsRetention_isItsOwn_whateverRedisKeeps() throws Exception {
         try (OnRedis on = start(Map.of(
-                "io.idempotent.calls.Desk/book/Idempotent/retention", "PT2H", "idempotent.redis.retention", "PT1H"))) {
+                "io.idempotent.calls.BookingService/book/Idempotent/retention",
+                "PT2H",
+                "idempotent.redis.retention",
+                "PT1H"))) {
             on.book(order);
-            on.application().bean(Desk.class).bookWaiting(order, BigDecimal.ONE);
+            on.application().bean(BookingService.class).bookWaiting(order, BigDecimal.ONE);
 
             assertThat(kept(on, "book")).isEqualTo(Duration.ofHours(2));
             assertThat(kept(on, "wait")).isEqualTo(Duration.ofDays(7));

@@ -4,7 +4,7 @@ package io.idempotent.calls.stores;
 
 import java.math.BigDecimal;
 
-import io.idempotent.calls.Desk;
+import io.idempotent.calls.BookingService;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Steps;
 import io.idempotent.testing.Application;
@@ -24,13 +24,14 @@ class SharedRedisTest {
     private static final String IDENTITY = "SELECT series FROM idempotency_series WHERE series LIKE '(id of%'";
 
     private static Application start(TestDatabase database, String url, RedisProcess redis) {
-        return Application.startNode(database, JtaServer.pool(url, 10), redis, Desk.class, Ledger.class, Steps.class);
+        return Application.startNode(
+                database, JtaServer.pool(url, 10), redis, BookingService.class, Ledger.class, Steps.class);
     }
 
     private static void assertBookedByEach(Application first, Application second) throws Exception {
         String order = "invoice 1";
-        first.bean(Desk.class).book(order, BigDecimal.ONE);
-        second.bean(Desk.class).book(order, BigDecimal.ONE);
+        first.bean(BookingService.class).book(order, BigDecimal.ONE);
+        second.bean(BookingService.class).book(order, BigDecimal.ONE);
 
         assertThat(first.bean(Ledger.class).rows(order)).isEqualTo(1);
         assertThat(second.bean(Ledger.class).rows(order)).isEqualTo(1);
@@ -77,8 +78,8 @@ class SharedRedisTest {
                 Application first = start(TestDatabase.H2, url, redis);
                 Application second = start(TestDatabase.H2, url, redis)) {
             first.execute(Ledger.table(TestDatabase.H2));
-            first.bean(Desk.class).book("invoice 1", BigDecimal.ONE);
-            second.bean(Desk.class).book("invoice 1", BigDecimal.ONE);
+            first.bean(BookingService.class).book("invoice 1", BigDecimal.ONE);
+            second.bean(BookingService.class).book("invoice 1", BigDecimal.ONE);
 
             assertThat(redis.keys("*"))
                     .as("under another name the second node would cache a copy")

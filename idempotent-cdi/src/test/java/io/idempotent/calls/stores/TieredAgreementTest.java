@@ -19,7 +19,7 @@ import io.idempotent.OperationInProgressException;
 import io.idempotent.Refusal;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionLostException;
-import io.idempotent.calls.Desk;
+import io.idempotent.calls.BookingService;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Receipt;
 import io.idempotent.calls.Steps;
@@ -48,7 +48,7 @@ class TieredAgreementTest {
 
     private static RedisProcess redis;
     private static Application application;
-    private static Desk desk;
+    private static BookingService desk;
     private final String order = UUID.randomUUID().toString();
 
     @BeforeAll
@@ -67,11 +67,11 @@ class TieredAgreementTest {
                         redis.address(),
                         "idempotent.redis.timeout",
                         timeout.toString()),
-                Desk.class,
+                BookingService.class,
                 Ledger.class,
                 Steps.class);
         application.execute(Ledger.table(TestDatabase.H2));
-        desk = application.bean(Desk.class);
+        desk = application.bean(BookingService.class);
     }
 
     @AfterEach

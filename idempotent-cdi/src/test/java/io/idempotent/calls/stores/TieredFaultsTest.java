@@ -16,7 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 import io.idempotent.OperationInProgressException;
-import io.idempotent.calls.Desk;
+import io.idempotent.calls.BookingService;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Receipt;
 import io.idempotent.calls.Steps;
@@ -39,7 +39,7 @@ class TieredFaultsTest {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final RedisProcess redis = RedisProcess.notStarted();
     private Application application;
-    private Desk desk;
+    private BookingService desk;
 
     private void start(String redisAddress) {
         start(redisAddress, Duration.ofSeconds(30));
@@ -54,11 +54,11 @@ class TieredFaultsTest {
                         redisAddress,
                         "idempotent.redis.timeout",
                         timeout.toString()),
-                Desk.class,
+                BookingService.class,
                 Ledger.class,
                 Steps.class);
         application.execute(Ledger.table(application.database()));
-        desk = application.bean(Desk.class);
+        desk = application.bean(BookingService.class);
     }
 
     @AfterEach

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import jakarta.enterprise.context.ApplicationScoped;
 
 import io.idempotent.KeyInvalidException;
-import io.idempotent.calls.Desk;
+import io.idempotent.calls.BookingService;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Receipt;
 import io.idempotent.calls.Steps;
@@ -30,7 +30,7 @@ class TenantsTest {
     private static final String ORDER = "4711";
 
     private Application application;
-    private Desk desk;
+    private BookingService desk;
 
     /** Says what the test says. */
     @ApplicationScoped
@@ -50,9 +50,13 @@ class TenantsTest {
     @BeforeEach
     void start() {
         application = Application.start(
-                Map.of("idempotent.datasource", "default"), Desk.class, Ledger.class, Steps.class, Present.class);
+                Map.of("idempotent.datasource", "default"),
+                BookingService.class,
+                Ledger.class,
+                Steps.class,
+                Present.class);
         application.execute(Ledger.table(application.database()));
-        desk = application.bean(Desk.class);
+        desk = application.bean(BookingService.class);
     }
 
     @AfterEach

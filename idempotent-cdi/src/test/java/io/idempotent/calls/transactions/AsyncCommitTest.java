@@ -31,7 +31,7 @@ import io.idempotent.spi.DoubtfulAttempt;
 import io.idempotent.spi.Reconciler;
 import io.idempotent.spi.Verdict;
 import io.idempotent.testing.Application;
-import io.idempotent.testing.Crowd;
+import io.idempotent.testing.ConcurrentCalls;
 import io.idempotent.testing.OtherThread;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.AfterAll;
@@ -242,7 +242,7 @@ class AsyncCommitTest {
 
         assertThat(commitsAround(() -> {
                     IdempotencyContext captured = context.capture();
-                    Crowd.once(4, Duration.ofMinutes(1), thread -> captured.fence());
+                    ConcurrentCalls.once(4, Duration.ofMinutes(1), thread -> captured.fence());
                     return 1L;
                 }))
                 .isEqualTo("reservation off, renewal on, completion on");

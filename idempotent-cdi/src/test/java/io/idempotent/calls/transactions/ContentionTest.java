@@ -22,12 +22,12 @@ import io.agroal.api.AgroalDataSource;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.StoreUnavailableException;
-import io.idempotent.calls.Desk;
+import io.idempotent.calls.BookingService;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Receipt;
 import io.idempotent.calls.Steps;
 import io.idempotent.testing.Application;
-import io.idempotent.testing.Crowd;
+import io.idempotent.testing.ConcurrentCalls;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.LogBook;
@@ -57,8 +57,8 @@ class ContentionTest {
     }
 
     private Application start(AgroalDataSource pool, Map<String, String> settings) {
-        Application application =
-                Application.start(database, pool, settings, Desk.class, Ledger.class, Steps.class, CarefulDesk.class);
+        Application application = Application.start(
+                database, pool, settings, BookingService.class, Ledger.class, Steps.class, CarefulDesk.class);
         application.execute(Ledger.table(database));
         return application;
     }
@@ -75,7 +75,7 @@ class ContentionTest {
     @Test
     void aCall_holdsOneConnectionAtATime_alsoInsideATransaction() throws Exception {
         try (Application application = start(1, SQL_ALONE)) {
-            Desk desk = application.bean(Desk.class);
+            BookingService desk = application.bean(BookingService.class);
             String order = anyOrder();
 
             Receipt receipt = desk.book(order, AMOUNT);
@@ -96,7 +96,7 @@ class ContentionTest {
         CountDownLatch finish = new CountDownLatch(1);
         ExecutorService owner = Executors.newSingleThreadExecutor();
         try (Application application = start(20, SQL_ALONE)) {
-            Desk desk = application.bean(Desk.class);
+            BookingService desk = application.bean(BookingService.class);
             application.bean(Steps.class).on(order, () -> {
                 inside.countDown();
                 finish.await();
@@ -105,7 +105,7 @@ class ContentionTest {
             assertThat(inside.await(240, TimeUnit.SECONDS)).isTrue();
             AtomicInteger refused = new AtomicInteger();
 
-            Crowd.once(
+            ConcurrentCalls.once(
                     64,
                     PATIENCE,
                     thread -> assertThatExceptionOfType(OperationInProgressException.class)
@@ -139,13 +139,13 @@ class ContentionTest {
     private void keepTheCommitPoint(Map<String, String> settings) throws Exception {
         String order = anyOrder();
         try (Application application = start(20, settings)) {
-            Desk desk = application.bean(Desk.class);
+            BookingService desk = application.bean(BookingService.class);
             transaction().begin();
             Receipt first = desk.book(order, AMOUNT);
             assertThat(desk.book(order, AMOUNT)).as("from the attempt itself").isEqualTo(first);
 
             long start = System.nanoTime();
-            Crowd.once(
+            ConcurrentCalls.once(
                     8,
                     Duration.ofSeconds(10),
                     thread -> assertThatExceptionOfType(OperationInProgressException.class)
@@ -172,7 +172,7 @@ class ContentionTest {
             JtaServer.limitWait(pool, Duration.ofSeconds(2));
             String run = anyOrder();
             Set<Integer> refused = ConcurrentHashMap.newKeySet();
-            Crowd.once(64, PATIENCE, thread -> {
+            ConcurrentCalls.once(64, PATIENCE, thread -> {
                 if (!booked(application, thread, run + thread)) {
                     refused.add(thread);
                 }

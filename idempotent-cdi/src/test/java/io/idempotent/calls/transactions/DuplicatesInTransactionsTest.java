@@ -27,7 +27,7 @@ import io.idempotent.OperationInProgressException;
 import io.idempotent.Recovery;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
-import io.idempotent.calls.Desk;
+import io.idempotent.calls.BookingService;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Steps;
 import io.idempotent.calls.Steps.Step;
@@ -141,7 +141,7 @@ class DuplicatesInTransactionsTest {
                 Map.of("idempotent.datasource", "default"),
                 Payments.class,
                 Facade.class,
-                Desk.class,
+                BookingService.class,
                 Steps.class,
                 Ledger.class);
         application.execute(Ledger.table(database));

@@ -36,7 +36,7 @@ import io.idempotent.Idempotent;
 import io.idempotent.InvalidOperationException;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.TransactionLostException;
-import io.idempotent.calls.Desk;
+import io.idempotent.calls.BookingService;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Nesting;
 import io.idempotent.calls.Receipt;
@@ -71,7 +71,7 @@ class JoinedCallsTest {
     @ApplicationScoped
     public static class Facade {
         @Inject
-        Desk desk;
+        BookingService desk;
 
         @Inject
         Ledger ledger;
@@ -148,7 +148,7 @@ class JoinedCallsTest {
                 Recursive.class,
                 Elsewhere.class,
                 Nesting.class,
-                Desk.class,
+                BookingService.class,
                 Ledger.class,
                 Steps.class);
         application.execute(Ledger.table(database));
@@ -188,7 +188,8 @@ class JoinedCallsTest {
             String order = anyOrder();
             Receipt receipt = facade.book(order, readsBefore);
             assertThat(facade.book(order, readsBefore)).isEqualTo(receipt);
-            assertThat(application.bean(Desk.class).book(order, BigDecimal.ONE)).isEqualTo(receipt);
+            assertThat(application.bean(BookingService.class).book(order, BigDecimal.ONE))
+                    .isEqualTo(receipt);
             assertThat(application.bean(Ledger.class).rows(order)).isOne();
         }
     }
@@ -203,7 +204,7 @@ class JoinedCallsTest {
         try (Application application = start(database);
                 OtherThread other = new OtherThread()) {
             Facade facade = application.bean(Facade.class);
-            Desk desk = application.bean(Desk.class);
+            BookingService desk = application.bean(BookingService.class);
             String order = anyOrder();
             assertThatThrownBy(() -> facade.within(() -> {
                         desk.book(order, BigDecimal.ONE);
@@ -247,7 +248,8 @@ class JoinedCallsTest {
             try {
                 Receipt receipt = facade.within(() -> {
                     Receipt first = facade.book(order, false);
-                    assertInProgress(other, () -> application.bean(Desk.class).book(order, BigDecimal.ONE));
+                    assertInProgress(
+                            other, () -> application.bean(BookingService.class).book(order, BigDecimal.ONE));
                     return first;
                 });
 
@@ -291,7 +293,7 @@ class JoinedCallsTest {
                 Application application = start(TestDatabase.H2, "", 20, TransactionIsolation.SERIALIZABLE);
                 OtherThread other = new OtherThread()) {
             Facade facade = application.bean(Facade.class);
-            Desk desk = application.bean(Desk.class);
+            BookingService desk = application.bean(BookingService.class);
             String order = anyOrder();
 
             facade.within(() -> {
@@ -313,7 +315,7 @@ class JoinedCallsTest {
                 Application application = start(TestDatabase.MARIADB, "", 20, TransactionIsolation.SERIALIZABLE);
                 OtherThread other = new OtherThread()) {
             Facade facade = application.bean(Facade.class);
-            Desk desk = application.bean(Desk.class);
+            BookingService desk = application.bean(BookingService.class);
             String order = anyOrder();
             application
                     .bean(Steps.class)
@@ -381,7 +383,7 @@ class JoinedCallsTest {
         try (Application application = start(database, "", 20, isolation);
                 OtherThread other = new OtherThread()) {
             Facade facade = application.bean(Facade.class);
-            Desk desk = application.bean(Desk.class);
+            BookingService desk = application.bean(BookingService.class);
             String order = anyOrder();
             facade.within(() -> desk.job(order));
             facade.within(() -> {
@@ -489,7 +491,7 @@ class JoinedCallsTest {
     void serializableCallsWithDifferentKeys_doNotConflict(TestDatabase database) throws Exception {
         try (Application application = start(database, "", 20, TransactionIsolation.SERIALIZABLE)) {
             Facade facade = application.bean(Facade.class);
-            Desk desk = application.bean(Desk.class);
+            BookingService desk = application.bean(BookingService.class);
             ExecutorService callers = Executors.newFixedThreadPool(8);
             List<Future<?>> all = new ArrayList<>();
             for (int caller = 0; caller < 8; caller++) {
@@ -532,9 +534,9 @@ class JoinedCallsTest {
             outer.begin();
             outer.setRollbackOnly();
             assertThatExceptionOfType(TransactionLostException.class)
-                    .isThrownBy(() -> application.bean(Desk.class).book(order, BigDecimal.ONE));
+                    .isThrownBy(() -> application.bean(BookingService.class).book(order, BigDecimal.ONE));
             outer.rollback();
-            application.bean(Desk.class).book(order, BigDecimal.ONE);
+            application.bean(BookingService.class).book(order, BigDecimal.ONE);
             assertThat(application.bean(Ledger.class).rows(order)).isOne();
         }
     }
@@ -550,12 +552,12 @@ class JoinedCallsTest {
             try {
                 Eventually.holds(Duration.ofSeconds(30), () -> isRolledBack(outer));
                 assertThatExceptionOfType(TransactionLostException.class)
-                        .isThrownBy(() -> application.bean(Desk.class).book(order, BigDecimal.ONE));
+                        .isThrownBy(() -> application.bean(BookingService.class).book(order, BigDecimal.ONE));
             } finally {
                 outer.rollback();
                 outer.setTransactionTimeout(0);
             }
-            application.bean(Desk.class).book(order, BigDecimal.ONE);
+            application.bean(BookingService.class).book(order, BigDecimal.ONE);
             assertThat(application.bean(Ledger.class).rows(order)).isOne();
         }
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.Future;
 
 import io.idempotent.TransactionLostException;
-import io.idempotent.calls.Desk;
+import io.idempotent.calls.BookingService;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Receipt;
 import io.idempotent.calls.Steps;
@@ -47,7 +47,7 @@ class PortableCallsTest {
                 Map.of("idempotent.datasource", "default"),
                 Facade.class,
                 Jobs.class,
-                Desk.class,
+                BookingService.class,
                 Ledger.class,
                 Steps.class);
         application.execute(Ledger.table(database));
@@ -71,7 +71,8 @@ class PortableCallsTest {
         Receipt receipt = facade.book("order", true);
 
         assertThat(facade.book("order", true)).isEqualTo(receipt);
-        assertThat(application.bean(Desk.class).book("order", BigDecimal.ONE)).isEqualTo(receipt);
+        assertThat(application.bean(BookingService.class).book("order", BigDecimal.ONE))
+                .isEqualTo(receipt);
         assertThat(ledger.rows("order")).isOne();
     }
 

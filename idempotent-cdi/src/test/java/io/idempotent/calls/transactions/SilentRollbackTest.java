@@ -18,7 +18,7 @@ import io.agroal.api.AgroalDataSource;
 import io.idempotent.CallResult;
 import io.idempotent.Idempotency;
 import io.idempotent.KeyedCall;
-import io.idempotent.calls.Desk;
+import io.idempotent.calls.BookingService;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Receipt;
 import io.idempotent.calls.Steps;
@@ -45,7 +45,7 @@ class SilentRollbackTest {
     private static Application application;
 
     private final String order = UUID.randomUUID().toString();
-    private final Desk desk = application.bean(Desk.class);
+    private final BookingService desk = application.bean(BookingService.class);
     private final Facade facade = application.bean(Facade.class);
     private final Audit audit = application.bean(Audit.class);
     private final Ledger ledger = application.bean(Ledger.class);
@@ -98,7 +98,7 @@ class SilentRollbackTest {
                 Audit.class,
                 CallersCommitTest.Stages.class,
                 Facade.class,
-                Desk.class,
+                BookingService.class,
                 Ledger.class,
                 Steps.class);
         application.execute(Ledger.table(TestDatabase.POSTGRESQL));

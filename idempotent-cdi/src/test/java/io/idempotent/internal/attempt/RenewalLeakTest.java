@@ -37,7 +37,7 @@ import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Renewal;
 import io.idempotent.spi.Reservation;
-import io.idempotent.testing.Crowd;
+import io.idempotent.testing.ConcurrentCalls;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.ForwardingStore;
 import io.idempotent.testing.RedisProcess;
@@ -127,7 +127,7 @@ class RenewalLeakTest {
     }
 
     private void callAll(int calls) throws Exception {
-        Crowd.once(THREADS, BOUND, thread -> {
+        ConcurrentCalls.once(THREADS, BOUND, thread -> {
             for (int i = thread; i < calls; i += THREADS) {
                 call();
                 assertThat(drivers.innermost()).isEmpty();

@@ -22,7 +22,7 @@ import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Renewal;
-import io.idempotent.testing.Crowd;
+import io.idempotent.testing.ConcurrentCalls;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.FaultProxy;
 import io.idempotent.testing.LogBook;
@@ -243,7 +243,7 @@ class RedisBackendTest {
                 // Redisson gives up on a command after three delays.
                 shortDelays.release(3 * commands);
 
-                Crowd.once(2, Duration.ofMinutes(1), thread -> {
+                ConcurrentCalls.once(2, Duration.ofMinutes(1), thread -> {
                     if (thread == 0) {
                         longDelays.acquire(commands);
                         redis.thaw();

@@ -22,9 +22,9 @@ import io.idempotent.spi.Completion;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Transition;
+import io.idempotent.testing.ConcurrentCalls;
 import io.idempotent.testing.CorruptReplies;
 import io.idempotent.testing.CorruptReplies.Fault;
-import io.idempotent.testing.Crowd;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.FaultProxy;
 import io.idempotent.testing.RedisProcess;
@@ -77,7 +77,7 @@ class SharedConnectionTest {
         try (RedisBackend client = RedisBackend.built(Samples.settings(wire.address(), PATIENCE));
                 RedisStore store = new RedisStore(client.client(), Scripts.load("idempotent:"), PATIENCE, opening)) {
             long until = System.nanoTime() + BOUND.toNanos();
-            Crowd.once(CALLERS, BOUND, caller -> {
+            ConcurrentCalls.once(CALLERS, BOUND, caller -> {
                 for (int call = 0; !isEnough.getAsBoolean(); call++) {
                     checkReplies(store, caller + "-" + call);
                     assertThat(System.nanoTime() - until).isNegative();

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.Parameter;
 
 /** Tests of the store on one database that stage what other threads and transactions do. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-public abstract class OnDatabase extends Samples {
+public abstract class AbstractSqlTest extends Samples {
     @Parameter
     protected TestDatabase database;
 

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Claims of many keys at once. */
 @OnDatabases
-class BatchClaimTest extends OnDatabase {
+class BatchClaimTest extends AbstractSqlTest {
     private List<Class<?>> claimAll(int... keys) {
         return store
                 .claimAll(

@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** The completion inside the method's transaction. */
 @OnDatabases
-class CommitPointTest extends OnDatabase {
+class CommitPointTest extends AbstractSqlTest {
 
     @Override
     protected void prepare() {

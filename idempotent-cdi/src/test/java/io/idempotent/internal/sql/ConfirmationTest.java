@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The read that confirms a success which Redis reports. {@code TripsTest} counts its round trips. */
+/** The read that confirms a success which Redis reports. {@code RoundTripsTest} counts its round trips. */
 @OnDatabases
-class ConfirmationTest extends OnDatabase {
+class ConfirmationTest extends AbstractSqlTest {
 
     private Digest completed() {
         Hold hold = acquired(anyDigest());

@@ -27,7 +27,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 /** Derby reports a lock timeout, without waiting, to an insert that needs an id while another one allocates the next block. */
 @OnDatabases(TestDatabase.DERBY)
-class DerbyTest extends OnDatabase {
+class DerbyTest extends AbstractSqlTest {
     private static final String LOCK_TIMEOUT = "40XL1";
     private static final String DEADLOCK = "40001";
 

@@ -55,8 +55,8 @@ class FailureLogTest extends Samples {
         try (SqlFixture fixture = SqlFixture.start();
                 LogBook log = LogBook.open()) {
             SqlStore store = new SqlStore(fixture.database(SqlFixture.SHORT_TIMEOUTS));
-            Reservation reservation = OnDatabase.reservation(anyDigest());
-            Hold hold = OnDatabase.hold(store.acquire(reservation));
+            Reservation reservation = AbstractSqlTest.reservation(anyDigest());
+            Hold hold = AbstractSqlTest.hold(store.acquire(reservation));
             fixture.server().execute("DROP TABLE idempotency_reservation, idempotency_series");
 
             fixture.server().inTransactionThatRollsBack(() -> {
@@ -65,7 +65,7 @@ class FailureLogTest extends Samples {
                     case "claim" -> store.claim(reservation, keep("gone"));
                     case "complete" -> store.complete(hold, keep("done"));
                     case "release" -> store.release(hold);
-                    case "renew" -> store.renew(List.of(OnDatabase.renewal(hold)));
+                    case "renew" -> store.renew(List.of(AbstractSqlTest.renewal(hold)));
                     default ->
                         assertThatThrownBy(() ->
                                 SqlAdmin.of(store).numbers(Optional::empty, 1).next("series"));
@@ -94,7 +94,7 @@ class FailureLogTest extends Samples {
                 LogBook log = LogBook.open()) {
             SqlStore store = new SqlStore(fixture.database(failing, SqlFixture.SHORT_TIMEOUTS));
             for (int i = 0; i < 3; i++) {
-                assertThat(store.claim(OnDatabase.reservation(anyDigest()), keep("gone")))
+                assertThat(store.claim(AbstractSqlTest.reservation(anyDigest()), keep("gone")))
                         .matches(Acquisition::isUnavailable);
             }
 
@@ -112,8 +112,8 @@ class FailureLogTest extends Samples {
                 LogBook log = LogBook.open()) {
             SqlStore blind =
                     fixture.broken(SqlStatement.LEASES, "SELECT id, owner, NULL AS lease_owner FROM {reservation}");
-            List<Renewal> renewal =
-                    List.of(OnDatabase.renewal(OnDatabase.hold(blind.acquire(OnDatabase.reservation(anyDigest())))));
+            List<Renewal> renewal = List.of(AbstractSqlTest.renewal(
+                    AbstractSqlTest.hold(blind.acquire(AbstractSqlTest.reservation(anyDigest())))));
             blind.renew(renewal);
 
             assertThat(blind.renew(renewal)).containsExactly(Renewal.Answer.UNKNOWN);

@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * wait, but no other call is working on them: a job that skips what is in progress would be lost.
  */
 @OnDatabases(TestDatabase.MARIADB)
-class GapLockTest extends OnDatabase {
+class GapLockTest extends AbstractSqlTest {
     private static final Digest DONE = digest(0x60);
     private static final Digest NEIGHBOUR = digest(0x40);
 

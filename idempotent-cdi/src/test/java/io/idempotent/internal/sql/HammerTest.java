@@ -19,7 +19,7 @@ import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
-import io.idempotent.testing.Crowd;
+import io.idempotent.testing.ConcurrentCalls;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("slow")
 @OnDatabases
-class HammerTest extends OnDatabase {
+class HammerTest extends AbstractSqlTest {
     private static final Random RANDOM = Soak.random();
     private static final int THREADS = 64;
     private static final Completion SHORTLY_KEPT =
@@ -62,7 +62,7 @@ class HammerTest extends OnDatabase {
         Digest digest = anyDigest();
         SqlStore node = new SqlStore(jittering());
         Purge purge = new SqlAdmin(jittering()).purge().inBatchesOf(10);
-        Crowd.of(THREADS, length, thread -> {
+        ConcurrentCalls.of(THREADS, length, thread -> {
             if (thread == 0) {
                 purge.run();
             } else {

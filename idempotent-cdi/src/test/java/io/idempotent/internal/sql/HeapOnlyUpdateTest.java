@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** What a completion writes on PostgreSQL, by the counters of its transaction. */
 @OnDatabases(TestDatabase.POSTGRESQL)
-class HeapOnlyUpdateTest extends OnDatabase {
+class HeapOnlyUpdateTest extends AbstractSqlTest {
     private static final Reservation.Origin ORIGIN = new Reservation.Origin(Optional.empty(), "charge", "key");
 
     private long counted(String counter) {

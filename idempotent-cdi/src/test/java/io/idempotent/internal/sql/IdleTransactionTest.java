@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A process that is stopped, or cut off, within a transaction of our own, in which it holds rows that others need. */
 @OnDatabases({TestDatabase.POSTGRESQL, TestDatabase.MARIADB})
-class IdleTransactionTest extends OnDatabase {
+class IdleTransactionTest extends AbstractSqlTest {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final SqlOptions BOUNDED = options(Duration.ofSeconds(2));
     private static final SqlOptions UNBOUNDED = options(Duration.ofHours(1));

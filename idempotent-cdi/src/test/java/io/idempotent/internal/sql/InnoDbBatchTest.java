@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Keys that are claimed together lock and hide no more than single claims. Each driver can connect to either server. */
 @OnDatabases(TestDatabase.MARIADB)
-class InnoDbBatchTest extends OnDatabase {
+class InnoDbBatchTest extends AbstractSqlTest {
     private static final String ROWS = "SELECT COUNT(*) FROM idempotency_reservation";
 
     /** The optimizer is most inclined to scan a small table. */

@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** A transaction that never ends locks a key. To a retry, an open transaction looks the same as a prepared XA transaction. */
 @OnDatabases
 @Tag("slow")
-class LockedKeysTest extends OnDatabase {
+class LockedKeysTest extends AbstractSqlTest {
     private LogBook log;
 
     @BeforeEach

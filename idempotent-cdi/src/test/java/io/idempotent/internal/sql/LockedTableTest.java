@@ -105,7 +105,7 @@ public class LockedTableTest extends Samples {
                 migration.rollback();
             }
         }
-        assertThat(patient(fixture).acquire(OnDatabase.reservation(released), KeyHint.NEW))
+        assertThat(patient(fixture).acquire(AbstractSqlTest.reservation(released), KeyHint.NEW))
                 .isInstanceOf(Acquisition.Acquired.class);
     }
 
@@ -116,17 +116,17 @@ public class LockedTableTest extends Samples {
     private static Digest released(SqlFixture fixture) {
         SqlStore store = patient(fixture);
         Digest digest = anyDigest();
-        store.release(OnDatabase.hold(store.acquire(OnDatabase.reservation(digest), KeyHint.NEW)));
+        store.release(AbstractSqlTest.hold(store.acquire(AbstractSqlTest.reservation(digest), KeyHint.NEW)));
         return digest;
     }
 
     private static void assertUnavailable(SqlFixture fixture, SqlStore store, Digest released) throws Exception {
         for (Digest digest : new Digest[] {anyDigest(), released}) {
-            assertThat(store.acquire(OnDatabase.reservation(digest), KeyHint.NEW))
+            assertThat(store.acquire(AbstractSqlTest.reservation(digest), KeyHint.NEW))
                     .matches(Acquisition::isUnavailable, "reserved");
             fixture.server()
                     .inTransactionThatRollsBack(
-                            () -> assertThat(store.claim(OnDatabase.reservation(digest), keep("gone")))
+                            () -> assertThat(store.claim(AbstractSqlTest.reservation(digest), keep("gone")))
                                     .matches(Acquisition::isUnavailable, "claimed"));
         }
     }

@@ -86,7 +86,7 @@ class OracleDriverTest extends Samples {
             assertThat(SqlBackend.problems(user, SchemaMode.VALIDATE, 1024, warnings::add))
                     .isEmpty();
             assertThat(warnings).map(Problem::id).containsExactly("270");
-            assertThat(new SqlStore(user).acquire(OnDatabase.reservation(anyDigest())))
+            assertThat(new SqlStore(user).acquire(AbstractSqlTest.reservation(anyDigest())))
                     .isInstanceOf(Acquisition.Acquired.class);
         }
     }

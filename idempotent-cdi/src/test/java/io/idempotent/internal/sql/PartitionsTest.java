@@ -37,9 +37,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import static io.idempotent.internal.sql.OnDatabase.hold;
-import static io.idempotent.internal.sql.OnDatabase.renewal;
-import static io.idempotent.internal.sql.OnDatabase.reservation;
+import static io.idempotent.internal.sql.AbstractSqlTest.hold;
+import static io.idempotent.internal.sql.AbstractSqlTest.renewal;
+import static io.idempotent.internal.sql.AbstractSqlTest.reservation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The reservation table on PostgreSQL, partitioned as the manual says and in other ways. {@link SqlStoreTest} runs the contract on it. */

@@ -40,7 +40,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** What the portable dialect does in its own way. */
 @OnDatabases({TestDatabase.DERBY, TestDatabase.HSQLDB, TestDatabase.H2_ORACLE})
-class PortableDialectTest extends OnDatabase {
+class PortableDialectTest extends AbstractSqlTest {
 
     private static Reservation token(Digest digest, Instant usableUntil) {
         return new Reservation(

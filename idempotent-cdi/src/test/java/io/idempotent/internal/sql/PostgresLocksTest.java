@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** The locks that claims take on PostgreSQL. */
 @OnDatabases(TestDatabase.POSTGRESQL)
-class PostgresLocksTest extends OnDatabase {
+class PostgresLocksTest extends AbstractSqlTest {
     private static List<Reservation> calls(long count) {
         return Stream.generate(() -> reservation(anyDigest())).limit(count).toList();
     }

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** An administrator's naming rules give the unique constraint on the digest another name. */
 @OnDatabases
-class RenamedConstraintTest extends OnDatabase {
+class RenamedConstraintTest extends AbstractSqlTest {
 
     @Test
     void duplicates_areReplayed() throws Exception {

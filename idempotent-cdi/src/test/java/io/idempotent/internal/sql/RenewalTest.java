@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 @OnDatabases
-class RenewalTest extends OnDatabase {
+class RenewalTest extends AbstractSqlTest {
     private static final String LOCK =
             "UPDATE idempotency_lease SET lease_until = lease_until + 1 WHERE reservation_id = ?";
 
@@ -35,7 +35,7 @@ class RenewalTest extends OnDatabase {
             server().execute(LOCK, row(holds.get(1)));
         });
 
-        assertThat(store.renew(holds.stream().map(OnDatabase::renewal).toList()))
+        assertThat(store.renew(holds.stream().map(AbstractSqlTest::renewal).toList()))
                 .containsExactly(Renewal.Answer.CONFIRMED, Renewal.Answer.UNKNOWN, Renewal.Answer.CONFIRMED);
 
         other.runs(() -> server().userTransaction().rollback());
@@ -50,7 +50,7 @@ class RenewalTest extends OnDatabase {
             insertLease(holds.get(0), 0);
         });
 
-        assertThat(store.renew(holds.stream().map(OnDatabase::renewal).toList()))
+        assertThat(store.renew(holds.stream().map(AbstractSqlTest::renewal).toList()))
                 .containsExactly(Renewal.Answer.UNKNOWN, Renewal.Answer.CONFIRMED);
 
         other.runs(() -> server().userTransaction().rollback());

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** A token that is given back after its failure has committed. */
 @OnDatabases
-class RevocationTest extends OnDatabase {
+class RevocationTest extends AbstractSqlTest {
 
     /** A step can be repeated, and come when the corrected form has succeeded. */
     private Acquisition afterASecondRevocation(SqlStore revoking) {

@@ -41,7 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** How often each step waits for the database, counted on the wire, with what begins and ends its transaction. */
 @Tag("slow")
 @Tag("mariadb")
-class TripsTest extends Samples {
+class RoundTripsTest extends Samples {
     /** More than it takes until a driver has prepared its statements. */
     private static final int WARM = 8;
 
@@ -214,7 +214,7 @@ class TripsTest extends Samples {
         Digest digest = anyDigest();
         Hold[] hold = new Hold[1];
         Completion done = keep("done");
-        found.put("reservation", proxy.trips(() -> hold[0] = OnDatabase.hold(ask(store, KeyHint.NEW, digest))));
+        found.put("reservation", proxy.trips(() -> hold[0] = AbstractSqlTest.hold(ask(store, KeyHint.NEW, digest))));
         found.put("reservation, read first", proxy.trips(() -> ask(store, KeyHint.REPEATED, anyDigest())));
         server.inTransaction(() -> found.put(
                 "commit point",
@@ -229,15 +229,15 @@ class TripsTest extends Samples {
                 proxy.trips(() -> isReplayed(ask(store, KeyHint.COMPLETED, digest)))));
         server.inTransaction(() -> found.put(
                 "confirmation of a claim",
-                proxy.trips(() -> isReplayed(store.claim(OnDatabase.reservation(digest), done, KeyHint.COMPLETED)))
+                proxy.trips(() -> isReplayed(store.claim(AbstractSqlTest.reservation(digest), done, KeyHint.COMPLETED)))
                         - proxy.beginning()));
-        Hold apart = OnDatabase.hold(ask(store, KeyHint.NEW, anyDigest()));
+        Hold apart = AbstractSqlTest.hold(ask(store, KeyHint.NEW, anyDigest()));
         found.put(
                 "completion apart",
                 proxy.trips(() -> assertThat(store.completeApart(apart, done)).isEqualTo(Transition.APPLIED)));
         server.inTransaction(() -> found.put(
                 "claim",
-                proxy.trips(() -> assertThat(store.claim(OnDatabase.reservation(anyDigest()), done))
+                proxy.trips(() -> assertThat(store.claim(AbstractSqlTest.reservation(anyDigest()), done))
                                 .isInstanceOf(Acquisition.Acquired.class))
                         - proxy.beginning()));
         return found;
@@ -251,7 +251,7 @@ class TripsTest extends Samples {
         ask(store, KeyHint.NEW, foreign);
         ask(store, KeyHint.NEW, next);
         ask(store, KeyHint.UNKNOWN, anyDigest());
-        found.put("alone: first call", proxy.trips(() -> OnDatabase.hold(ask(store, KeyHint.UNKNOWN, own))));
+        found.put("alone: first call", proxy.trips(() -> AbstractSqlTest.hold(ask(store, KeyHint.UNKNOWN, own))));
         found.put(
                 "alone: duplicate of this node's key",
                 proxy.trips(() -> isInProgress(ask(store, KeyHint.UNKNOWN, own))));
@@ -272,7 +272,7 @@ class TripsTest extends Samples {
     }
 
     private static Acquisition ask(SqlStore store, KeyHint hint, Digest digest) {
-        return store.acquire(OnDatabase.reservation(digest), hint);
+        return store.acquire(AbstractSqlTest.reservation(digest), hint);
     }
 
     /** Passes everything, and counts how often the client sends after a reply. */

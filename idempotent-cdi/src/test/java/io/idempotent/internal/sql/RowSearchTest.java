@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * versions of rows that a long transaction keeps; it looks as good where the database believes that a state is rare.
  */
 @OnDatabases(TestDatabase.POSTGRESQL)
-class RowSearchTest extends OnDatabase {
+class RowSearchTest extends AbstractSqlTest {
     /** In a batch of a purge. */
     private static final int ROWS = 100;
 

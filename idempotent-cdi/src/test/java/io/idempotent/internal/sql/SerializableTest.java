@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * Two application transactions at SERIALIZABLE on PostgreSQL that complete calls with different keys at the same time.
  */
 @OnDatabases(TestDatabase.POSTGRESQL)
-class SerializableTest extends OnDatabase {
+class SerializableTest extends AbstractSqlTest {
     private AgroalDataSource pool;
 
     @Override

@@ -35,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 @OnDatabases
-class SqlAcquisitionTest extends OnDatabase {
+class SqlAcquisitionTest extends AbstractSqlTest {
 
     @Test
     void keysThatACollationWouldMerge_areFourRows() throws Exception {

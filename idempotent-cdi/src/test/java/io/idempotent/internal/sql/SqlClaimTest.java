@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Claims of keys whose rows are there, and released. */
 @OnDatabases(TestDatabase.POSTGRESQL)
-class SqlClaimTest extends OnDatabase {
+class SqlClaimTest extends AbstractSqlTest {
 
     private static Acquisition claim(SqlStore node, Digest digest) {
         return node.claim(reservation(digest), keep("gone"));

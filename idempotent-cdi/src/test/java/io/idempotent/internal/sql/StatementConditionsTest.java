@@ -46,7 +46,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * row that it must leave alone.
  */
 @OnDatabases
-class StatementConditionsTest extends OnDatabase {
+class StatementConditionsTest extends AbstractSqlTest {
 
     @BeforeEach
     void noRows() {

@@ -65,7 +65,7 @@ class TextEncodingTest extends Samples {
             SqlStore plain = new SqlStore(fixture.started(fixture.server().dataSource()));
             Reservation.Origin origin = new Reservation.Origin(Optional.empty(), POLISH, "key");
             for (SqlStore store : List.of(plain, new SqlStore(escaping))) {
-                OnDatabase.hold(store.acquire(OnDatabase.reservation(anyDigest(), origin)));
+                AbstractSqlTest.hold(store.acquire(AbstractSqlTest.reservation(anyDigest(), origin)));
             }
             SqlOperationNames names = SqlAdmin.of(plain).operationNames();
 
@@ -118,16 +118,17 @@ class TextEncodingTest extends Samples {
     private static void takesAnyKey(SqlFixture fixture, SqlStore store) throws Exception {
         for (String key : List.of("a\tb", POLISH.repeat(100))) {
             Reservation.Origin origin = new Reservation.Origin(Optional.of(key), key, key);
-            Hold hold = OnDatabase.hold(store.acquire(OnDatabase.reservation(anyDigest(), origin)));
+            Hold hold = AbstractSqlTest.hold(store.acquire(AbstractSqlTest.reservation(anyDigest(), origin)));
             assertThat(store.completeApart(hold, Completion.keep(Bytes.empty(), RETENTION, Optional.of(key))))
                     .isEqualTo(Transition.APPLIED);
             fixture.server()
-                    .inTransaction(
-                            () -> assertThat(store.claim(OnDatabase.reservation(anyDigest(), origin), keep("gone")))
-                                    .isInstanceOf(Acquisition.Acquired.class));
+                    .inTransaction(() -> assertThat(
+                                    store.claim(AbstractSqlTest.reservation(anyDigest(), origin), keep("gone")))
+                            .isInstanceOf(Acquisition.Acquired.class));
         }
         Reservation.Origin origin = new Reservation.Origin(Optional.of(POLISH), POLISH, POLISH);
-        Hold hold = OnDatabase.hold(store.acquire(OnDatabase.reservation(anyDigest(), origin, Recovery.RECONCILE)));
+        Hold hold = AbstractSqlTest.hold(
+                store.acquire(AbstractSqlTest.reservation(anyDigest(), origin, Recovery.RECONCILE)));
         store.doubt(hold, Doubt.FAILED, Duration.ZERO);
 
         assertThat(SqlAdmin.of(store).doubts().operations())

@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Transactions that fail, are repeated, end unknown, or would need a connection too many. */
 @OnDatabases
 @Tag("slow")
-class TransactionFailureTest extends OnDatabase {
+class TransactionFailureTest extends AbstractSqlTest {
     @Test
     void deadlocks_areTriedAgainInANewTransaction() {
         Failing transaction = new Failing(4, deadlock(), false);

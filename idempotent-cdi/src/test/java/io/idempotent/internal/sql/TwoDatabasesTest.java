@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** The method writes to one database and the reservation is in another; neither can take part in a two-phase commit. */
 @OnDatabases(TestDatabase.H2)
-class TwoDatabasesTest extends OnDatabase {
+class TwoDatabasesTest extends AbstractSqlTest {
     @Test
     void theCommitPoint_isRejected_soThatNothingCommitsWithoutItsRecord() throws Exception {
         String url = TestDatabase.H2.newUrl();

@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Advisory locks are global to a PostgreSQL database, whose schemas can each have the tables. */
 @OnDatabases(TestDatabase.POSTGRESQL)
-class TwoSchemasTest extends OnDatabase {
+class TwoSchemasTest extends AbstractSqlTest {
     /** The lock that a claim of format 2 takes. */
     private static final String EARLIER_LOCK = """
             SELECT CAST(pg_try_advisory_xact_lock(

@@ -73,7 +73,7 @@ class UnresponsiveDatabaseTest extends Samples {
                 Connection backup = DriverManager.getConnection(fixture.server().url());
                 Statement statement = backup.createStatement()) {
             SqlStore store = new SqlStore(fixture.database(SHORT));
-            Hold hold = OnDatabase.hold(store.acquire(reservation(), KeyHint.NEW));
+            Hold hold = AbstractSqlTest.hold(store.acquire(reservation(), KeyHint.NEW));
 
             statement.execute("LOCK TABLES idempotency_reservation WRITE");
 
@@ -82,7 +82,7 @@ class UnresponsiveDatabaseTest extends Samples {
                     () -> assertThat(store.acquire(reservation(), KeyHint.COMPLETED))
                             .matches(Acquisition::isUnavailable),
                     () -> assertThat(store.release(hold)).matches(Transition::isUnavailable),
-                    () -> assertThat(store.renew(List.of(OnDatabase.renewal(hold))))
+                    () -> assertThat(store.renew(List.of(AbstractSqlTest.renewal(hold))))
                             .containsExactly(Renewal.Answer.UNKNOWN),
                     () -> fixture.server()
                             .inTransactionThatRollsBack(() -> assertThat(store.claim(reservation(), keep("gone")))
@@ -96,7 +96,7 @@ class UnresponsiveDatabaseTest extends Samples {
     void networkThatDropsAllPackets_makesStepsFail(TestDatabase database) throws Exception {
         try (SqlFixture fixture = SqlFixture.start(database);
                 BlackHole network = new BlackHole(fixture.server().url())) {
-            Hold hold = OnDatabase.hold(new SqlStore(fixture.database(SHORT)).acquire(reservation(), KeyHint.NEW));
+            Hold hold = AbstractSqlTest.hold(new SqlStore(fixture.database(SHORT)).acquire(reservation(), KeyHint.NEW));
             List<SqlStore> stores = new ArrayList<>();
             for (int i = 0; i < 4; i++) {
                 stores.add(new SqlStore(fixture.database(SqlFixture.always(network.connect()), SHORT)));
@@ -109,7 +109,7 @@ class UnresponsiveDatabaseTest extends Samples {
                             .matches(Acquisition::isUnavailable),
                     () -> assertThat(stores.get(1).acquire(reservation(), KeyHint.COMPLETED))
                             .matches(Acquisition::isUnavailable),
-                    () -> assertThat(stores.get(2).renew(List.of(OnDatabase.renewal(hold))))
+                    () -> assertThat(stores.get(2).renew(List.of(AbstractSqlTest.renewal(hold))))
                             .containsExactly(Renewal.Answer.UNKNOWN),
                     () -> assertThatThrownBy(
                                     () -> SqlAdmin.of(stores.get(3)).doubts().operations())
@@ -154,7 +154,7 @@ class UnresponsiveDatabaseTest extends Samples {
                     .matches(Acquisition::isUnavailable);
 
             assertThat(new SqlStore(fixture.database(SqlFixture.LONG_TIMEOUTS))
-                            .acquire(OnDatabase.reservation(lost.digest()), KeyHint.NEW))
+                            .acquire(AbstractSqlTest.reservation(lost.digest()), KeyHint.NEW))
                     .isInstanceOf(Acquisition.Acquired.class);
         }
     }
@@ -181,7 +181,7 @@ class UnresponsiveDatabaseTest extends Samples {
     }
 
     private static Reservation reservation() {
-        return OnDatabase.reservation(anyDigest());
+        return AbstractSqlTest.reservation(anyDigest());
     }
 
     /** Passes everything until it drops everything. */

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.client;
 
 import java.util.List;
 import java.util.Map;
@@ -18,6 +18,8 @@ import jakarta.ws.rs.client.Entity;
 import jakarta.ws.rs.client.Invocation;
 import jakarta.ws.rs.core.Response;
 
+import io.idempotent.jaxrs.OutgoingKey;
+import io.idempotent.jaxrs.OutgoingKeyFilter;
 import io.idempotent.testing.LogBook;
 import io.smallrye.mutiny.Uni;
 import org.eclipse.microprofile.context.spi.ThreadContextController;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.client;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +18,10 @@ import jakarta.ws.rs.client.Entity;
 import jakarta.ws.rs.client.Invocation;
 import jakarta.ws.rs.core.Response;
 
+import io.idempotent.jaxrs.OutgoingKey;
+import io.idempotent.jaxrs.OutgoingKeyFilter;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Our client against our server, and against one that only listens. */
-class OutgoingKeyTest extends OnServer {
+class OutgoingKeyTest extends AbstractHttpTest {
 
     @Test
     @Tag("one-runtime")

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.client;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +25,11 @@ import com.stripe.exception.IdempotencyException;
 import com.stripe.model.Charge;
 import com.stripe.net.RequestOptions;
 import com.stripe.param.ChargeCreateParams;
+import io.idempotent.jaxrs.OutgoingKey;
+import io.idempotent.jaxrs.OutgoingKeyFilter;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.Charges;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.testing.FaultProxy;
 import io.idempotent.testing.Loopback;
 import org.eclipse.microprofile.rest.client.RestClientBuilder;
@@ -37,7 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Clients that others wrote, behind a proxy that closes the connection instead of passing the first response on. */
-class RealClientsTest extends OnServer {
+class RealClientsTest extends AbstractHttpTest {
 
     private final AtomicBoolean hasDropped = new AtomicBoolean();
     private FaultProxy proxy;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.console;
 
 import java.io.StringReader;
 import java.net.http.HttpRequest;
@@ -15,6 +15,9 @@ import jakarta.json.Json;
 import jakarta.json.JsonObject;
 
 import io.idempotent.Idempotency;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.DoubtDesk;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.spi.Attempts;
 import io.idempotent.testing.Eventually;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** What operators see and decide over HTTP, and what all others do not. */
-class RecordsResourceTest extends OnServer {
+class RecordsResourceTest extends AbstractHttpTest {
     private static final String RECORDS = "idempotent/records";
     private static final String OPERATOR = "olga operator";
     private static final String WHY = "\"why\": \"seen in the channel's report\"";

@@ -12,7 +12,7 @@ import jakarta.json.JsonObject;
 
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
-import io.idempotent.jaxrs.GoldenServer;
+import io.idempotent.jaxrs.fixtures.GoldenServer;
 import io.idempotent.testing.RedisProcess;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;

@@ -22,7 +22,7 @@ import jakarta.enterprise.inject.spi.CDI;
 import jakarta.json.JsonObject;
 
 import io.idempotent.Idempotent;
-import io.idempotent.jaxrs.GoldenServer;
+import io.idempotent.jaxrs.fixtures.GoldenServer;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Jars;
 import io.idempotent.testing.RedisProcess;

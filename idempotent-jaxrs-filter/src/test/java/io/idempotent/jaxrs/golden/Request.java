@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 
-import io.idempotent.jaxrs.GoldenServer;
+import io.idempotent.jaxrs.fixtures.GoldenServer;
 
 import static io.idempotent.jaxrs.golden.GoldenFiles.JSON;
 

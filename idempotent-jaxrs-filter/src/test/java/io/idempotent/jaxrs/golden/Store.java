@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-import io.idempotent.jaxrs.GoldenServer;
+import io.idempotent.jaxrs.fixtures.GoldenServer;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.TestDatabase;
 

@@ -13,7 +13,7 @@ import java.util.function.Function;
 
 import jakarta.json.JsonObject;
 
-import io.idempotent.jaxrs.GoldenServer;
+import io.idempotent.jaxrs.fixtures.GoldenServer;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.keys;
 
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -13,6 +13,11 @@ import jakarta.ws.rs.core.Response;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.ResultNotStorableException;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.Deliveries;
+import io.idempotent.jaxrs.fixtures.RightsDesk;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** A webhook is one method. Its sender is anonymous, in an application whose API needs authentication. */
-class DeliveriesTest extends OnServer {
+class DeliveriesTest extends AbstractHttpTest {
     private final String id = UUID.randomUUID().toString();
 
     private HttpRequest.Builder delivery(String path, int status) {

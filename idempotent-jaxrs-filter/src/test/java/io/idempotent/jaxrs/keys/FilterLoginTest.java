@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.keys;
 
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -15,13 +15,15 @@ import jakarta.ws.rs.Produces;
 import io.idempotent.Idempotency;
 import io.idempotent.Idempotent;
 import io.idempotent.Recovery;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** {@code includePrincipal} knows the user whom a JAX-RS filter has authenticated. */
-class FilterLoginTest extends OnServer {
+public class FilterLoginTest extends AbstractHttpTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"resource", "service", "built"})

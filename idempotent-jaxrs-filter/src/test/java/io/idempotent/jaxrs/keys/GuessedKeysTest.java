@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.keys;
 
 import java.net.http.HttpResponse;
 import java.util.HashMap;
@@ -10,7 +10,8 @@ import java.util.UUID;
 
 import io.idempotent.it.hidden.Wire;
 import io.idempotent.it.ordinary.OrdinaryFilters;
-import io.idempotent.jaxrs.TestLogin;
+import io.idempotent.jaxrs.fixtures.RetryNode;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

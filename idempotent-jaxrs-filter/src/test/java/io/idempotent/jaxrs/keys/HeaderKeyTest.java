@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.keys;
 
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -11,6 +11,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.BookingResource;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Keys that clients choose, over real HTTP, with Redis in front of a database. */
-class HeaderKeyTest extends OnServer {
+class HeaderKeyTest extends AbstractHttpTest {
     private static final String ORDER = "{\"article\":\"tea\",\"count\":2}";
 
     @Test
@@ -67,16 +70,16 @@ class HeaderKeyTest extends OnServer {
 
     @Test
     void duplicateWhileRunning_isAskedToRetry() throws Exception {
-        Desk.entered = new CountDownLatch(1);
-        Desk.mayLeave = new CountDownLatch(1);
+        BookingResource.entered = new CountDownLatch(1);
+        BookingResource.mayLeave = new CountDownLatch(1);
         ExecutorService other = Executors.newSingleThreadExecutor();
         try {
             Future<HttpResponse<byte[]>> first =
                     other.submit(() -> send(post(ann("desk/slow", "k-slow"), JSON, "\"a\"")));
-            assertThat(Desk.entered.await(240, TimeUnit.SECONDS)).isTrue();
+            assertThat(BookingResource.entered.await(240, TimeUnit.SECONDS)).isTrue();
             HttpResponse<byte[]> during = send(post(ann("desk/slow", "k-slow"), JSON, "\"a\""));
             HttpResponse<byte[]> edited = send(post(ann("desk/slow", "k-slow"), JSON, "\"b\""));
-            Desk.mayLeave.countDown();
+            BookingResource.mayLeave.countDown();
             HttpResponse<byte[]> done = first.get(240, TimeUnit.SECONDS);
 
             assertThat(during.statusCode()).isEqualTo(409);
@@ -86,7 +89,7 @@ class HeaderKeyTest extends OnServer {
             assertThat(done.statusCode()).isEqualTo(200);
             assertSame(done, send(post(ann("desk/slow", "k-slow"), JSON, "\"a\"")));
         } finally {
-            Desk.mayLeave.countDown();
+            BookingResource.mayLeave.countDown();
             other.shutdownNow();
         }
     }
@@ -215,7 +218,7 @@ class HeaderKeyTest extends OnServer {
         assertThat(before).isPositive();
         assertThat(answers.stream()
                         .filter(answer -> answer.statusCode() == 200)
-                        .map(OnServer::text)
+                        .map(AbstractHttpTest::text)
                         .distinct())
                 .hasSize(1);
     }

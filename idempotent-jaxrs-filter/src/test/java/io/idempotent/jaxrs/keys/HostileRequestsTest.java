@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.keys;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +18,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.RawHttpConnection;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Requests that want to be more than a duplicate. */
-class HostileRequestsTest extends OnServer {
+class HostileRequestsTest extends AbstractHttpTest {
     private static final int CLIENTS = 8;
 
     @Test
@@ -74,7 +77,7 @@ class HostileRequestsTest extends OnServer {
     /** One client's share of the requests: malformed keys and forged tokens by turns. */
     private static int refused(int first, int requests) throws Exception {
         int refused = 0;
-        try (Line line = new Line(server.port())) {
+        try (RawHttpConnection line = new RawHttpConnection(server.port())) {
             for (int i = first; i < requests; i += CLIENTS) {
                 boolean isMalformed = refused++ % 2 == 0;
                 int status = isMalformed

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.keys;
 
 import java.io.StringReader;
 import java.net.http.HttpRequest;
@@ -8,12 +8,15 @@ import java.net.http.HttpResponse;
 
 import jakarta.json.Json;
 
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.TestLogin;
+import io.idempotent.jaxrs.fixtures.TestTenant;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tenants of one application: nobody sees or blocks another one's keys, and tokens stay where they were given. */
-class HttpTenantsTest extends OnServer {
+class HttpTenantsTest extends AbstractHttpTest {
     private static final String ORDER = "{\"article\":\"tea\",\"count\":2}";
 
     private static HttpRequest.Builder in(String tenant, String path, String key) {

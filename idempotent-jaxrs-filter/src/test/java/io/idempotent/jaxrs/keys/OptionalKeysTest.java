@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.keys;
 
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -12,12 +12,15 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 
 import io.idempotent.IdempotencyEvent;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.StatusResource;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** An endpoint that adopts the library before all of its clients send keys. */
-class OptionalKeysTest extends OnServer {
+class OptionalKeysTest extends AbstractHttpTest {
 
     /** Counts the clients that are missing. */
     @ApplicationScoped
@@ -74,7 +77,7 @@ class OptionalKeysTest extends OnServer {
     @Test
     void javaCall_runsWithoutDeduplication_andFiresAnEvent() {
         Unguarded.OPERATIONS.clear();
-        Counting bean = server.bean(Counting.class);
+        StatusResource bean = server.bean(StatusResource.class);
 
         String first = bean.optional("x");
 

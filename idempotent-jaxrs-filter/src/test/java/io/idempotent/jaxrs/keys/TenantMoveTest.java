@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.keys;
 
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 
 import jakarta.json.Json;
 
+import io.idempotent.jaxrs.fixtures.GoldenServer;
 import io.idempotent.testing.Page;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +47,7 @@ class TenantMoveTest {
 
             import io.agroal.api.AgroalDataSource;
             import io.idempotent.*;
-            import io.idempotent.jaxrs.testing.Database;
+            import io.idempotent.jaxrs.fixtures.Database;
             import io.idempotent.spi.*;
             import jakarta.enterprise.context.ApplicationScoped;
             import jakarta.inject.Inject;

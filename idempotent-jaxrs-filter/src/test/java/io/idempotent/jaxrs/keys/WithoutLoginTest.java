@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.keys;
 
 import java.io.StringReader;
 import java.net.http.HttpRequest;
@@ -9,13 +9,13 @@ import java.util.Map;
 
 import jakarta.json.Json;
 
-import io.idempotent.jaxrs.Deliveries;
-import io.idempotent.jaxrs.Later;
-import io.idempotent.jaxrs.OnServer;
-import io.idempotent.jaxrs.RunningServer;
-import io.idempotent.jaxrs.TestLogin;
 import io.idempotent.jaxrs.TokenResource;
-import io.idempotent.jaxrs.TokenUser;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.AsyncResource;
+import io.idempotent.jaxrs.fixtures.Deliveries;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
+import io.idempotent.jaxrs.fixtures.TokenUser;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,18 +27,18 @@ class WithoutLoginTest {
     void callersWithoutAuthentication_shareKeysWithEachOtherAlone() throws Exception {
         try (RunningServer server = RunningServer.with(
                 Map.of("idempotent.http.allow-anonymous", "true", "idempotent.reject-missing-identity", "true"),
-                Later.class,
+                AsyncResource.class,
                 Deliveries.class,
                 TokenResource.class,
                 TestLogin.class)) {
-            assertThat(OnServer.isReplay(sent(server, "later/suspended", "ANONYMOUS", "k")))
+            assertThat(AbstractHttpTest.isReplay(sent(server, "later/suspended", "ANONYMOUS", "k")))
                     .isFalse();
-            assertThat(OnServer.isReplay(sent(server, "later/suspended", "", "k")))
+            assertThat(AbstractHttpTest.isReplay(sent(server, "later/suspended", "", "k")))
                     .isTrue();
-            assertThat(OnServer.isReplay(sent(server, "later/suspended", "ann", "k")))
+            assertThat(AbstractHttpTest.isReplay(sent(server, "later/suspended", "ann", "k")))
                     .isFalse();
 
-            assertThat(OnServer.problem(sent(server, "later/suspended", TestLogin.NAMELESS, "k")))
+            assertThat(AbstractHttpTest.problem(sent(server, "later/suspended", TestLogin.NAMELESS, "k")))
                     .as("a principal without a name")
                     .isEqualTo("invalid-operation");
             assertThat(token(server, "")).isNotEmpty();
@@ -67,7 +67,7 @@ class WithoutLoginTest {
         HttpRequest.Builder request = server.request("idempotent/token").POST(HttpRequest.BodyPublishers.noBody());
         HttpResponse<byte[]> minted = server.send(user.isEmpty() ? request : request.header(TestLogin.HEADER, user));
         assertThat(minted.statusCode()).isEqualTo(201);
-        return Json.createReader(new StringReader(OnServer.text(minted)))
+        return Json.createReader(new StringReader(AbstractHttpTest.text(minted)))
                 .readObject()
                 .getString("token");
     }
@@ -75,7 +75,7 @@ class WithoutLoginTest {
     private static HttpResponse<byte[]> sent(RunningServer server, String path, String user, String key)
             throws Exception {
         HttpRequest.Builder request = server.request(path).header("Idempotency-Key", key);
-        return server.send(
-                OnServer.post(user.isEmpty() ? request : request.header(TestLogin.HEADER, user), "text/plain", "x"));
+        return server.send(AbstractHttpTest.post(
+                user.isEmpty() ? request : request.header(TestLogin.HEADER, user), "text/plain", "x"));
     }
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.problems;
 
 import java.net.http.HttpResponse;
 
@@ -9,8 +9,8 @@ import jakarta.ws.rs.ext.ExceptionMapper;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.jaxrs.IdempotencyExceptionMapper;
-import io.idempotent.jaxrs.Refusing;
-import io.idempotent.jaxrs.RunningServer;
+import io.idempotent.jaxrs.fixtures.Refusing;
+import io.idempotent.jaxrs.fixtures.RunningServer;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

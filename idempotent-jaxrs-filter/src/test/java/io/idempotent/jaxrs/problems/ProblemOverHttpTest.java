@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.problems;
 
 import java.io.StringReader;
 import java.net.http.HttpResponse;
@@ -11,9 +11,9 @@ import jakarta.json.JsonObject;
 
 import io.idempotent.Refusal;
 import io.idempotent.jaxrs.IdempotencyExceptionMapper;
-import io.idempotent.jaxrs.Refusing;
-import io.idempotent.jaxrs.RunningServer;
-import io.idempotent.jaxrs.Samples;
+import io.idempotent.jaxrs.fixtures.Refusing;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.Samples;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

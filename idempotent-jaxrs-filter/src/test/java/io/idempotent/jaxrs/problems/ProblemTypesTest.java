@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.problems;
 
 import java.io.StringReader;
 import java.net.http.HttpRequest;
@@ -10,8 +10,8 @@ import java.util.Map;
 import jakarta.json.Json;
 
 import io.idempotent.Refusal;
-import io.idempotent.jaxrs.Refusing;
-import io.idempotent.jaxrs.RunningServer;
+import io.idempotent.jaxrs.fixtures.Refusing;
+import io.idempotent.jaxrs.fixtures.RunningServer;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

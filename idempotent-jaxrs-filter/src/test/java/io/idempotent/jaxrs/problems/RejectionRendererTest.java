@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.problems;
 
 import java.io.ByteArrayOutputStream;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.zip.GZIPOutputStream;
 
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,8 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The application's own error format, by {@link Charges.Errors}. */
-class RejectionRendererTest extends OnServer {
+/** The application's own error format, by {@code Charges.Errors}. */
+class RejectionRendererTest extends AbstractHttpTest {
     private static final String FORM = "application/x-www-form-urlencoded";
 
     private static HttpResponse<byte[]> rejected(String operation) throws Exception {

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.replay;
 
 import java.net.http.HttpResponse;
 
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,10 +13,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Responses that come from other threads, and resources without interceptors. */
-class AsynchronousTest extends OnServer {
-    private static final String NO_BEAN = "Operation 'io.idempotent.jaxrs.Alone#durable': IDEMPOTENT-139"
-            + " io.idempotent.jaxrs.Alone#durable(String): the operation is durable, but the resource is not a CDI"
-            + " bean; give its class a scope, or make the operation VOLATILE";
+class AsynchronousTest extends AbstractHttpTest {
+    private static final String NO_BEAN =
+            "Operation 'io.idempotent.jaxrs.fixtures.UnscopedResource#durable': IDEMPOTENT-139"
+                    + " io.idempotent.jaxrs.fixtures.UnscopedResource#durable(String): the operation is durable, but the resource is not a CDI"
+                    + " bean; give its class a scope, or make the operation VOLATILE";
 
     @ParameterizedTest
     @ValueSource(strings = {"later/suspended", "later/stage", "later/stream", "alone"})

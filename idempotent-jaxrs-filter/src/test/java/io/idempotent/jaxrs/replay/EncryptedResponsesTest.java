@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.replay;
 
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -11,12 +11,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import javax.tools.ToolProvider;
 
-import io.idempotent.jaxrs.Deliveries;
-import io.idempotent.jaxrs.OnServer;
-import io.idempotent.jaxrs.RunningServer;
-import io.idempotent.jaxrs.TestLogin;
-import io.idempotent.jaxrs.Types;
-import io.idempotent.jaxrs.testing.Database;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.Database;
+import io.idempotent.jaxrs.fixtures.Deliveries;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
+import io.idempotent.jaxrs.fixtures.Types;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,18 +76,18 @@ class EncryptedResponsesTest {
                 database.execute("CREATE TABLE effect(id BIGINT GENERATED ALWAYS AS IDENTITY, kind VARCHAR(40))");
 
                 HttpResponse<byte[]> first = send(server);
-                assertThat(OnServer.text(first)).contains("TOPSECRET");
-                OnServer.assertSame(first, send(server));
+                assertThat(AbstractHttpTest.text(first)).contains("TOPSECRET");
+                AbstractHttpTest.assertSame(first, send(server));
                 assertThat(isInRedis(redis)).isFalse();
                 redis.command("FLUSHALL");
-                OnServer.assertSame(first, send(server));
+                AbstractHttpTest.assertSame(first, send(server));
 
                 assertThat(database.number("SELECT COUNT(*) FROM effect")).isOne();
                 assertThat(database.number("SELECT COUNT(*) FROM idempotency_reservation"
                                 + " WHERE LOCATE('TOPSECRET', UTF8TOSTRING(result)) > 0"))
                         .isEqualTo(isEncrypted ? 0 : 1);
 
-                OnServer.assertSame(deliver(server), deliver(server));
+                AbstractHttpTest.assertSame(deliver(server), deliver(server));
                 assertThat(database.number("SELECT COUNT(*) FROM idempotency_reservation"
                                 + " WHERE LOCATE('receipts/d-1', UTF8TOSTRING(result)) > 0"))
                         .as("the response of a webhook")
@@ -101,12 +101,12 @@ class EncryptedResponsesTest {
     private static HttpResponse<byte[]> send(RunningServer server) throws Exception {
         HttpRequest.Builder request =
                 server.request("types/json").header(TestLogin.HEADER, "ann").header("Idempotency-Key", "1");
-        return server.send(OnServer.post(request, "text/plain", "TOPSECRET"));
+        return server.send(AbstractHttpTest.post(request, "text/plain", "TOPSECRET"));
     }
 
     private static HttpResponse<byte[]> deliver(RunningServer server) throws Exception {
-        return server.send(
-                OnServer.post(server.request("deliveries/durable").header(Deliveries.ID, "d-1"), "text/plain", "201"));
+        return server.send(AbstractHttpTest.post(
+                server.request("deliveries/durable").header(Deliveries.ID, "d-1"), "text/plain", "201"));
     }
 
     private static boolean isInRedis(RedisProcess redis) {

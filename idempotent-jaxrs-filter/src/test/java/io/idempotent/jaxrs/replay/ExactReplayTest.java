@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.replay;
 
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,12 +20,13 @@ import io.idempotent.it.hidden.Disturbances;
 import io.idempotent.it.hidden.HiddenFieldCases;
 import io.idempotent.it.hidden.Hiders;
 import io.idempotent.it.hidden.Hirings;
-import io.idempotent.jaxrs.Cuts;
-import io.idempotent.jaxrs.OnServer;
-import io.idempotent.jaxrs.Receipts;
-import io.idempotent.jaxrs.RunningServer;
-import io.idempotent.jaxrs.TestLogin;
-import io.idempotent.jaxrs.testing.Database;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.Database;
+import io.idempotent.jaxrs.fixtures.PausingResource;
+import io.idempotent.jaxrs.fixtures.Receipts;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
+import io.idempotent.jaxrs.transactions.ResourceTransactionTest;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
@@ -204,8 +205,8 @@ class ExactReplayTest implements HiddenFieldCases.Client {
         String path = "receipts/leased/" + method;
         for (int round = 0; round < 10; round++) {
             String key = fresh();
-            Map<String, String> headers =
-                    Map.of(TestLogin.HEADER, "ann", "Idempotency-Key", key, Cuts.OuterTransaction.HEADER, "commit");
+            Map<String, String> headers = Map.of(
+                    TestLogin.HEADER, "ann", "Idempotency-Key", key, PausingResource.OuterTransaction.HEADER, "commit");
 
             assertThat(post(path, headers).join().statusCode()).isEqualTo(200);
             assertThat(retry(path, key, "ann")).isEqualTo(RECEIPT);
@@ -323,7 +324,7 @@ class ExactReplayTest implements HiddenFieldCases.Client {
         Map<String, String> headers = new HashMap<>(login(user));
         headers.put("Idempotency-Key", key);
         headers.put("X-Azure-Ref", fresh());
-        return post(path, headers).thenApply(response -> response.statusCode() + " " + OnServer.text(response));
+        return post(path, headers).thenApply(response -> response.statusCode() + " " + AbstractHttpTest.text(response));
     }
 
     private String retry(String path, String key, String user) {

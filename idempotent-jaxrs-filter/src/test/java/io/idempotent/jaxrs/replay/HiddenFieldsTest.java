@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.replay;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -56,10 +56,10 @@ import io.idempotent.Durability;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.Recovery;
-import io.idempotent.jaxrs.Bodies;
-import io.idempotent.jaxrs.OnServer;
-import io.idempotent.jaxrs.RunningServer;
-import io.idempotent.jaxrs.TestLogin;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.Bodies;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
@@ -418,7 +418,7 @@ public class HiddenFieldsTest {
     }
 
     private static String hidden(String path) throws Exception {
-        String plain = OnServer.text(server.send(request("plain", path, "none")));
+        String plain = AbstractHttpTest.text(server.send(request("plain", path, "none")));
         assertThat(plain).contains("Ann").doesNotContain("SECRET");
         return plain;
     }
@@ -443,7 +443,7 @@ public class HiddenFieldsTest {
             for (boolean isReplay : List.of(false, true)) {
                 HttpResponse<byte[]> response = server.send(request(keyType, path, "sent"));
 
-                assertThat(OnServer.text(response))
+                assertThat(AbstractHttpTest.text(response))
                         .as("%s, replay %s", keyType, isReplay)
                         .isEqualTo(hidden(path));
                 assertThat(response.headers().firstValue("X-Seen-As-Replay"))
@@ -474,8 +474,8 @@ public class HiddenFieldsTest {
     void unsentResponse_isFilteredOrGone(String path, boolean isReplayed) throws Exception {
         for (String keyType : KEY_TYPES) {
             server.send(request(keyType, path, "unsent").header(Bodies.Hiding.HEADER, "1"));
-            Supplier<String> retry =
-                    () -> OnServer.text(assertDoesNotThrow(() -> server.send(request(keyType, path, "unsent"))));
+            Supplier<String> retry = () ->
+                    AbstractHttpTest.text(assertDoesNotThrow(() -> server.send(request(keyType, path, "unsent"))));
             Eventually.holds(Duration.ofSeconds(25), () -> !retry.get().contains("in-progress"));
 
             assertThat(retry.get()).as(keyType).contains(isReplayed ? hidden(path) : "answer-gone");
@@ -486,7 +486,7 @@ public class HiddenFieldsTest {
     void viewThatTheMethodChose_isForItsCallerAlone() throws Exception {
         server.send(request("argument", "view", "shared"));
 
-        assertThat(OnServer.problem(
+        assertThat(AbstractHttpTest.problem(
                         server.send(request("argument", "view", "shared").setHeader(TestLogin.HEADER, "bob"))))
                 .isEqualTo("answer-gone");
     }
@@ -499,8 +499,9 @@ public class HiddenFieldsTest {
                 task -> new Thread(task).start());
         LaterStaff.RESUMES.poll(60, TimeUnit.SECONDS).run();
 
-        assertThat(OnServer.text(first.join())).isEqualTo(hidden(path));
-        assertThat(OnServer.text(OnServer.afterwards(() -> server.send(request("later", path, "later")))))
+        assertThat(AbstractHttpTest.text(first.join())).isEqualTo(hidden(path));
+        assertThat(AbstractHttpTest.text(
+                        AbstractHttpTest.afterwards(() -> server.send(request("later", path, "later")))))
                 .isEqualTo(hidden(path));
     }
 }

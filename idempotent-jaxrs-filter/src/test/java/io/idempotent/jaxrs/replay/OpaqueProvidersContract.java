@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.replay;
 
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -11,11 +11,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 import com.shop.Payroll;
-import io.idempotent.jaxrs.Bodies;
-import io.idempotent.jaxrs.OnServer;
-import io.idempotent.jaxrs.RightsDesk;
-import io.idempotent.jaxrs.RunningServer;
-import io.idempotent.jaxrs.TestLogin;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.Bodies;
+import io.idempotent.jaxrs.fixtures.RightsDesk;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
 import net.gateway.Filters;
@@ -160,7 +160,7 @@ abstract class OpaqueProvidersContract {
 
     String send(HttpRequest.Builder request) {
         HttpResponse<byte[]> response = assertDoesNotThrow(() -> server.send(request));
-        return response.statusCode() + " " + response.headers().allValues("X-Salary") + OnServer.text(response);
+        return response.statusCode() + " " + response.headers().allValues("X-Salary") + AbstractHttpTest.text(response);
     }
 
     String plain(String method) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.replay;
 
 import java.io.File;
 import java.util.List;
@@ -14,6 +14,7 @@ import io.idempotent.it.ordinary.OrdinaryCases.Sent;
 import io.idempotent.it.ordinary.OrdinaryFilters;
 import io.idempotent.it.ordinary.Purchases;
 import io.idempotent.it.ordinary.ResponseKind;
+import io.idempotent.jaxrs.fixtures.RetryNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

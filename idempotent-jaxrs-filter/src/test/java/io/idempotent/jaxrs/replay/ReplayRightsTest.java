@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.replay;
 
 import java.net.http.HttpResponse;
 
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.RightsDesk;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -11,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Who may see a response again: not whoever may no longer call. */
-class ReplayRightsTest extends OnServer {
+class ReplayRightsTest extends AbstractHttpTest {
 
     private static HttpResponse<byte[]> sent(String roles, String path, String key) throws Exception {
         return send(post(of("ann " + roles, "rights/" + path, key), "text/plain", "x"));

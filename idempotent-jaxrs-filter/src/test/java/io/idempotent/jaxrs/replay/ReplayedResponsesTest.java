@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.replay;
 
 import java.lang.annotation.Annotation;
 import java.net.http.HttpResponse;
@@ -21,11 +21,11 @@ import jakarta.ws.rs.core.Response;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
-import io.idempotent.jaxrs.Bodies;
-import io.idempotent.jaxrs.Company;
-import io.idempotent.jaxrs.OnServer;
-import io.idempotent.jaxrs.RunningServer;
-import io.idempotent.jaxrs.TestLogin;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.Bodies;
+import io.idempotent.jaxrs.fixtures.Company;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -93,7 +93,8 @@ class ReplayedResponsesTest {
 
     private static HttpResponse<byte[]> post(String path, String key, String... headers) throws Exception {
         var request = server.request("stored/" + path).headers(TestLogin.HEADER, "ann", "Idempotency-Key", key);
-        return server.send(OnServer.post(headers.length == 0 ? request : request.headers(headers), "text/plain", "x"));
+        return server.send(
+                AbstractHttpTest.post(headers.length == 0 ? request : request.headers(headers), "text/plain", "x"));
     }
 
     /** The library never sees the second response being sent, as after a crash behind the commit. */
@@ -101,14 +102,16 @@ class ReplayedResponsesTest {
     void unsentResponse_passesAFilterThatLeftEarlierOnesAlone() throws Exception {
         post("customer", "left-alone");
         post("customer", "unsent", "X-Envelope", "1", Bodies.Hiding.HEADER, "1");
-        HttpResponse<byte[]> retry = OnServer.afterwards(() -> post("customer", "unsent", "X-Envelope", "1"));
+        HttpResponse<byte[]> retry = AbstractHttpTest.afterwards(() -> post("customer", "unsent", "X-Envelope", "1"));
 
-        assertThat(OnServer.isReplay(retry)).isTrue();
-        assertThat(OnServer.text(retry)).isEqualTo("{\"data\":{\"number\":7}}");
+        assertThat(AbstractHttpTest.isReplay(retry)).isTrue();
+        assertThat(AbstractHttpTest.text(retry)).isEqualTo("{\"data\":{\"number\":7}}");
     }
 
     @Test
-    @DisabledIf(value = "io.idempotent.jaxrs.RunningServer#isOnJersey", disabledReason = "Grizzly sends at most 100")
+    @DisabledIf(
+            value = "io.idempotent.jaxrs.fixtures.RunningServer#isOnJersey",
+            disabledReason = "Grizzly sends at most 100")
     void moreThanAHundredHeaders_areReplayed() throws Exception {
         post("headers", "many");
         HttpResponse<byte[]> retry = post("headers", "many");
@@ -125,7 +128,7 @@ class ReplayedResponsesTest {
         post("customer", "digest", "X-Digest", "sha-256=:first:");
         HttpResponse<byte[]> retry = post("customer", "digest", "X-Digest", "sha-256=:second:");
 
-        assertThat(OnServer.isReplay(retry)).isTrue();
+        assertThat(AbstractHttpTest.isReplay(retry)).isTrue();
         assertThat(retry.headers().allValues("Content-Digest")).containsExactly("sha-256=:first:");
     }
 }

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.replay;
 
 import java.io.ByteArrayInputStream;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What becomes of responses of every status. */
-class ResponseStatusTest extends OnServer {
+class ResponseStatusTest extends AbstractHttpTest {
 
     @ParameterizedTest
     @ValueSource(ints = {200, 201, 202, 302, 303, 307, 400, 404, 409, 422, 500})

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.replay;
 
 import java.net.http.HttpResponse;
 import java.util.List;
 
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Responses of every type, while Redis has their bytes and after it has lost them. */
-class ResponseTypeTest extends OnServer {
+class ResponseTypeTest extends AbstractHttpTest {
 
     private static HttpResponse<byte[]> sent(String path, String key, String accept) throws Exception {
         return send(post(ann("types/" + path, key).header("Accept", accept), "text/plain", "caf\u00e9"));

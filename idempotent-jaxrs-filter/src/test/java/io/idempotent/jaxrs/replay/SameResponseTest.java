@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.replay;
 
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -15,6 +15,11 @@ import java.util.stream.Stream;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.Bodies;
+import io.idempotent.jaxrs.fixtures.ResultLayers;
+import io.idempotent.jaxrs.fixtures.Results;
+import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * response.
  */
 @Tag("slow")
-class SameResponseTest extends OnServer {
+class SameResponseTest extends AbstractHttpTest {
 
     private static HttpResponse<byte[]> sent(String verb, String path, String key, String layer) throws Exception {
         HttpRequest.Builder request = ann(path, key).header(ResultLayers.HEADER, layer);

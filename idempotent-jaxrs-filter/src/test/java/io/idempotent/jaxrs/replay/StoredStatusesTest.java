@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.replay;
 
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -13,6 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.StatusResource;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The table of the documentation that says what counts, line by line. */
-class WhatCountsTest extends OnServer {
+class StoredStatusesTest extends AbstractHttpTest {
 
     private static HttpResponse<byte[]> sent(String path, String key) throws Exception {
         return send(post(ann("counting/" + path, key), "text/plain", "x"));
@@ -127,12 +130,12 @@ class WhatCountsTest extends OnServer {
     @Test
     void duplicateThatMayWait_getsTheResponse() throws Exception {
         long before = effects("counting");
-        Counting.work = new CountDownLatch(1);
-        CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS).execute(Counting.work::countDown);
+        StatusResource.work = new CountDownLatch(1);
+        CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS).execute(StatusResource.work::countDown);
         List<HttpResponse<byte[]>> answers = together(4, () -> sent("awaited", "awaited"));
 
         assertThat(answers).allMatch(answer -> answer.statusCode() == 201);
-        assertThat(answers).filteredOn(OnServer::isReplay).hasSize(3);
+        assertThat(answers).filteredOn(AbstractHttpTest::isReplay).hasSize(3);
         assertThat(effects("counting")).isEqualTo(before + 1);
     }
 
@@ -167,10 +170,10 @@ class WhatCountsTest extends OnServer {
     @Tag("slow")
     void workThatOutlivesItsTimeout_isInProgressAndThenDone(String path, int timeout) throws Exception {
         long before = effects("counting");
-        Counting.work = new CountDownLatch(1);
+        StatusResource.work = new CountDownLatch(1);
         HttpResponse<byte[]> first = sent(path, "late");
         HttpResponse<byte[]> during = sent(path, "late");
-        Counting.work.countDown();
+        StatusResource.work.countDown();
         HttpResponse<byte[]> done = afterwards(() -> sent(path, "late"));
 
         assertThat(first.statusCode()).isEqualTo(timeout);
@@ -207,7 +210,7 @@ class WhatCountsTest extends OnServer {
     void clientThatHangsUp_changesNothing(String path) throws Exception {
         redis.command("FLUSHALL");
         long before = effects("counting");
-        Counting.work = new CountDownLatch(1);
+        StatusResource.work = new CountDownLatch(1);
         try (Socket client = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
             OutputStream out = client.getOutputStream();
             out.write(("POST /counting/" + path + " HTTP/1.1\r\nHost: x\r\n" + TestLogin.HEADER + ": ann\r\n"
@@ -219,7 +222,7 @@ class WhatCountsTest extends OnServer {
             client.setSoLinger(true, 0);
         }
         HttpResponse<byte[]> during = sent(path, "gone");
-        Counting.work.countDown();
+        StatusResource.work.countDown();
         HttpResponse<byte[]> done = afterwards(() -> sent(path, "gone"));
 
         assertThat(problem(during)).isEqualTo("in-progress");

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.replay;
 
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.jaxrs.internal.replay.StoredResponse;
 import io.idempotent.spi.Bytes;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What somebody else has written into the stores: it is reported as gone, and nothing runs because of it. */
-class TamperedRecordTest extends OnServer {
+class TamperedRecordTest extends AbstractHttpTest {
     private static final byte VERSION = 1;
     private static final byte RESPONSE = 5;
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.replay;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -23,8 +23,8 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 
 import io.idempotent.Idempotent;
-import io.idempotent.jaxrs.OnServer;
-import io.idempotent.jaxrs.RunningServer;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Tag;
@@ -101,7 +101,7 @@ class UnstoredResponseTest {
 
     private static HttpResponse<byte[]> send(RunningServer server, String path, boolean fails) {
         try {
-            return server.send(OnServer.post(
+            return server.send(AbstractHttpTest.post(
                     server.request("unstored/" + path).header(FAILS, String.valueOf(fails)), "text/plain", "7"));
         } catch (IOException | InterruptedException failure) {
             throw new IllegalStateException(failure);

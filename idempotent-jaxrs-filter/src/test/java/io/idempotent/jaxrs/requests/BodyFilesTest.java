@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.requests;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -18,6 +18,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.Bodies;
+import io.idempotent.jaxrs.fixtures.Readers;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.jaxrs.internal.request.SpooledBody;
 import io.idempotent.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
@@ -34,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Descriptors can be counted on Linux.
  */
 @EnabledOnOs(OS.LINUX)
-class BodyFilesTest extends OnServer {
+class BodyFilesTest extends AbstractHttpTest {
     private static final String BODY = "x".repeat(300_000);
     private static final Duration BOUND = Duration.ofSeconds(25);
 

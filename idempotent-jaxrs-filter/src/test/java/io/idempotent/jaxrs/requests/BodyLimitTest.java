@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.requests;
 
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
@@ -15,11 +15,10 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.zip.GZIPOutputStream;
 
-import io.idempotent.jaxrs.OnServer;
-import io.idempotent.jaxrs.PartReaders;
-import io.idempotent.jaxrs.Readers;
-import io.idempotent.jaxrs.RunningServer;
-import io.idempotent.jaxrs.TestLogin;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.Readers;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -112,7 +111,7 @@ class BodyLimitTest {
         HttpResponse<byte[]> rejected = gzip(400);
 
         assertThat(rejected.statusCode()).isEqualTo(400);
-        assertThat(OnServer.text(rejected)).contains("\"code\":\"bad-request\"", "gzip members");
+        assertThat(AbstractHttpTest.text(rejected)).contains("\"code\":\"bad-request\"", "gzip members");
         assertThat(gzip(3).statusCode()).isEqualTo(200);
     }
 }

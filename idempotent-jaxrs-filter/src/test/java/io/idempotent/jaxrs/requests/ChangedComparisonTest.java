@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.requests;
 
 import java.net.http.HttpResponse;
 
@@ -14,11 +14,11 @@ import jakarta.ws.rs.Produces;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
-import io.idempotent.jaxrs.OnServer;
 import io.idempotent.jaxrs.RequestComparison;
-import io.idempotent.jaxrs.RunningServer;
-import io.idempotent.jaxrs.TestLogin;
-import io.idempotent.jaxrs.testing.Database;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.Database;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -94,13 +94,13 @@ class ChangedComparisonTest {
     }
 
     private static String send(int version, String key, String account, String body) throws Exception {
-        HttpResponse<byte[]> response = server.send(OnServer.post(
+        HttpResponse<byte[]> response = server.send(AbstractHttpTest.post(
                 server.request("versions/payouts")
                         .headers(TestLogin.HEADER, "ann", "Idempotency-Key", key, "X-Version", "" + version)
                         .headers("X-Account", account, "X-Region", "eu"),
-                OnServer.JSON,
+                AbstractHttpTest.JSON,
                 body));
-        return response.statusCode() + (OnServer.isReplay(response) ? " replayed" : "");
+        return response.statusCode() + (AbstractHttpTest.isReplay(response) ? " replayed" : "");
     }
 
     private static void storeAs(int version, String key) throws Exception {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.requests;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
+import io.idempotent.jaxrs.fixtures.ClassPath;
 import io.idempotent.testing.Jdk;
 
 /** An {@link UploadServer} with a small heap. Its temporary files are in a directory of its own. */

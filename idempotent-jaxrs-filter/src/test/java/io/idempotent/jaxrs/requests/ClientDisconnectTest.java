@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.requests;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,6 +16,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.Bodies;
+import io.idempotent.jaxrs.fixtures.PausingResource;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.AfterAll;
@@ -37,7 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * is there once, and the next request gets the right response.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class CutOffTest extends OnServer {
+class ClientDisconnectTest extends AbstractHttpTest {
     private static final Duration BOUND = Duration.ofSeconds(20);
 
     /** Now and then Jersey notices that the client has gone only when it responds, and says so at length. */
@@ -125,10 +129,10 @@ class CutOffTest extends OnServer {
     }
 
     @ParameterizedTest
-    @EnumSource(value = Cuts.Point.class, names = "IN_ANSWER", mode = EnumSource.Mode.EXCLUDE)
-    void clientThatLeavesWhileItIsServed_findsItsResponse(Cuts.Point point) throws Exception {
+    @EnumSource(value = PausingResource.Point.class, names = "IN_ANSWER", mode = EnumSource.Mode.EXCLUDE)
+    void clientThatLeavesWhileItIsServed_findsItsResponse(PausingResource.Point point) throws Exception {
         long before = effects("cuts");
-        Cuts.Gate gate = Cuts.close(point);
+        PausingResource.Gate gate = PausingResource.close(point);
         Socket client = begun("cuts/text", "served-" + point, "x", 1);
         assertThat(gate.reached().await(240, TimeUnit.SECONDS)).isTrue();
         leave(client);
@@ -144,7 +148,7 @@ class CutOffTest extends OnServer {
     @Test
     void clientThatLeavesInAStreamedResponse_learnsThatItIsGone() throws Exception {
         long before = effects("cuts");
-        Cuts.Gate gate = Cuts.close(Cuts.Point.IN_ANSWER);
+        PausingResource.Gate gate = PausingResource.close(PausingResource.Point.IN_ANSWER);
         Socket client = begun("cuts/stream", "streamed", "x", 1);
         assertThat(gate.reached().await(240, TimeUnit.SECONDS)).isTrue();
         assertThat(client.getInputStream().read()).isEqualTo('H');
@@ -192,8 +196,10 @@ class CutOffTest extends OnServer {
     @Test
     void successWhoseTransactionFailsLater_isAnErrorAndNotStored() throws Exception {
         long before = effects("cuts");
-        HttpResponse<byte[]> failed = send(
-                post(ann("cuts/created", "outer").header(Cuts.OuterTransaction.HEADER, "fail"), "text/plain", "x"));
+        HttpResponse<byte[]> failed = send(post(
+                ann("cuts/created", "outer").header(PausingResource.OuterTransaction.HEADER, "fail"),
+                "text/plain",
+                "x"));
         assertThat(failed.statusCode()).isEqualTo(500);
         assertThat(effects("cuts")).isEqualTo(before);
 
@@ -207,7 +213,9 @@ class CutOffTest extends OnServer {
     void successWhoseTransactionCommitsLater_isStored() throws Exception {
         long before = effects("cuts");
         HttpResponse<byte[]> first = send(post(
-                ann("cuts/created", "outer-good").header(Cuts.OuterTransaction.HEADER, "commit"), "text/plain", "x"));
+                ann("cuts/created", "outer-good").header(PausingResource.OuterTransaction.HEADER, "commit"),
+                "text/plain",
+                "x"));
         HttpResponse<byte[]> second = next("cuts/created", "outer-good");
 
         assertThat(first.statusCode()).isEqualTo(201);
@@ -225,7 +233,7 @@ class CutOffTest extends OnServer {
     @Order(Integer.MAX_VALUE)
     void responseThatRedisNeverGot_isRenderedFromTheResult(String path, int status) throws Exception {
         long before = effects("cuts");
-        Cuts.Gate gate = Cuts.close(Cuts.Point.BEFORE_ANSWER);
+        PausingResource.Gate gate = PausingResource.close(PausingResource.Point.BEFORE_ANSWER);
         ExecutorService other = Executors.newSingleThreadExecutor();
         try {
             Future<HttpResponse<byte[]>> first = other.submit(() -> sent(path, "crash-" + path.hashCode()));
@@ -256,7 +264,7 @@ class CutOffTest extends OnServer {
     void responseOfADeadAttempt_isRenderedFromTheResult(String path, int status) throws Exception {
         long before = effects("cuts");
         redis.command("FLUSHALL");
-        Cuts.Gate gate = Cuts.close(Cuts.Point.BEFORE_ANSWER);
+        PausingResource.Gate gate = PausingResource.close(PausingResource.Point.BEFORE_ANSWER);
         ExecutorService other = Executors.newSingleThreadExecutor();
         try {
             Future<HttpResponse<byte[]>> first = other.submit(() -> sent(path, "dead-" + path.hashCode()));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.requests;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -8,6 +8,10 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.GZIPInputStream;
 
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.Bodies;
+import io.idempotent.jaxrs.fixtures.Company;
+import io.idempotent.jaxrs.tokens.TokenEndpointTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The idempotency filter runs between the application's own layers and its method. */
-class FilterOrderTest extends OnServer {
+class FilterOrderTest extends AbstractHttpTest {
 
     private static HttpResponse<byte[]> sent(String path, String key, String layer) throws Exception {
         return send(post(ann("customers/" + path, key).header(Company.Layers.HEADER, layer), "text/plain", "x"));
@@ -119,7 +123,7 @@ class FilterOrderTest extends OnServer {
     @Test
     void oneToken_runsOneOperation_whateverTheirStores() throws Exception {
         for (String[] paths : new String[][] {{"tokens", "tokens-volatile"}, {"tokens-volatile", "tokens"}}) {
-            String token = TokenTest.token("ann");
+            String token = TokenEndpointTest.token("ann");
 
             assertThat(send(post(ann("desk/" + paths[0], token), "text/plain", "x"))
                             .statusCode())

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.requests;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -28,10 +28,10 @@ import jakarta.ws.rs.container.ContainerRequestFilter;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
-import io.idempotent.jaxrs.OnServer;
-import io.idempotent.jaxrs.RunningServer;
-import io.idempotent.jaxrs.TestLogin;
-import io.idempotent.jaxrs.testing.Database;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.Database;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -109,7 +109,7 @@ class Format1RequestTest {
         HttpResponse<byte[]> send(String body) throws Exception {
             HttpRequest.Builder request =
                     server.request(path).header(TestLogin.HEADER, "ann").header("Idempotency-Key", key);
-            return server.send(OnServer.post(request, type, body));
+            return server.send(AbstractHttpTest.post(request, type, body));
         }
 
         /** Leaves the record that the first release wrote for a body. */
@@ -137,7 +137,7 @@ class Format1RequestTest {
 
     private static void assertConflict(HttpResponse<byte[]> response) {
         assertThat(response.statusCode()).isEqualTo(409);
-        assertThat(OnServer.text(response)).contains("answer-gone");
+        assertThat(AbstractHttpTest.text(response)).contains("answer-gone");
     }
 
     @Test
@@ -146,9 +146,9 @@ class Format1RequestTest {
         String body = "x".repeat(100_000);
         payment.storeInFormat1(body);
 
-        assertThat(OnServer.text(payment.send(body))).isEqualTo("old");
+        assertThat(AbstractHttpTest.text(payment.send(body))).isEqualTo("old");
         assertThat(payment.send(body + "y").statusCode()).isEqualTo(422);
-        assertThat(OnServer.text(payment.send(body))).isEqualTo("old");
+        assertThat(AbstractHttpTest.text(payment.send(body))).isEqualTo("old");
         assertThat(RUNS).hasValue(0);
     }
 
@@ -170,11 +170,12 @@ class Format1RequestTest {
         small.storeInFormat1("to=bob&item=2&amount=5&item=1");
         large.storeInFormat1(manyFields);
 
-        assertThat(OnServer.text(small.send("to=bob&item=2&amount=5&item=1"))).isEqualTo("old");
+        assertThat(AbstractHttpTest.text(small.send("to=bob&item=2&amount=5&item=1")))
+                .isEqualTo("old");
         HttpResponse<byte[]> otherItems = small.send("to=bob&item=1&amount=5&item=2");
         if (RunningServer.isOnJersey()) {
             assertThat(otherItems.statusCode()).isEqualTo(422);
-            assertThat(OnServer.text(large.send(manyFields))).isEqualTo("old");
+            assertThat(AbstractHttpTest.text(large.send(manyFields))).isEqualTo("old");
         } else {
             assertConflict(otherItems);
             assertConflict(large.send(manyFields));

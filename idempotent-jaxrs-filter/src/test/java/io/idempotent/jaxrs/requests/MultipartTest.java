@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.requests;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -11,11 +11,10 @@ import java.nio.charset.StandardCharsets;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 
-import io.idempotent.jaxrs.OnServer;
-import io.idempotent.jaxrs.PartReaders;
-import io.idempotent.jaxrs.Readers;
-import io.idempotent.jaxrs.RunningServer;
-import io.idempotent.jaxrs.TestLogin;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.Readers;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.jaxrs.internal.request.KeyHeader;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -64,9 +63,9 @@ class MultipartTest {
         HttpResponse<byte[]> free = sent("free-parts/all?shortened", Readers.multipart());
         HttpResponse<byte[]> guarded = sent("guarded-parts/all?shortened", Readers.multipart());
 
-        assertThat(OnServer.text(free)).contains(" 2 ").doesNotContain(" 5 ");
-        OnServer.assertSame(free, guarded);
-        OnServer.assertSame(guarded, sent("guarded-parts/all?shortened", Readers.multipart()));
+        assertThat(AbstractHttpTest.text(free)).contains(" 2 ").doesNotContain(" 5 ");
+        AbstractHttpTest.assertSame(free, guarded);
+        AbstractHttpTest.assertSame(guarded, sent("guarded-parts/all?shortened", Readers.multipart()));
     }
 
     @ParameterizedTest
@@ -78,12 +77,12 @@ class MultipartTest {
         HttpResponse<byte[]> again = sent("guarded-parts/" + path, body);
 
         assertThat(free.statusCode()).isEqualTo(200);
-        assertThat(OnServer.text(free))
+        assertThat(AbstractHttpTest.text(free))
                 .contains("note - text/plain", " 5 ")
                 .contains("scan a.bin application/octet-stream 120000 ");
-        OnServer.assertSame(free, guarded);
-        assertThat(OnServer.isReplay(guarded)).isFalse();
-        OnServer.assertSame(guarded, again);
-        assertThat(OnServer.isReplay(again)).isTrue();
+        AbstractHttpTest.assertSame(free, guarded);
+        assertThat(AbstractHttpTest.isReplay(guarded)).isFalse();
+        AbstractHttpTest.assertSame(guarded, again);
+        assertThat(AbstractHttpTest.isReplay(again)).isTrue();
     }
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.requests;
 
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -21,11 +21,11 @@ import jakarta.ws.rs.Produces;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
-import io.idempotent.jaxrs.OnServer;
 import io.idempotent.jaxrs.RequestComparison;
-import io.idempotent.jaxrs.RunningServer;
-import io.idempotent.jaxrs.TestLogin;
-import io.idempotent.jaxrs.TestTenant;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
+import io.idempotent.jaxrs.fixtures.TestTenant;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
@@ -142,28 +142,31 @@ class OtherRequestsTest {
     private HttpResponse<byte[]> send(String path, String body, String... headers) throws Exception {
         HttpRequest.Builder request =
                 server.request("others/" + path).header(TestLogin.HEADER, "ann").header("Idempotency-Key", key);
-        return server.send(
-                OnServer.post(headers.length == 0 ? request : request.headers(headers), OnServer.JSON, body));
+        return server.send(AbstractHttpTest.post(
+                headers.length == 0 ? request : request.headers(headers), AbstractHttpTest.JSON, body));
     }
 
     private static void assertRunOrRejected(HttpResponse<byte[]> response, String its) {
         if (response.statusCode() != 422) {
-            assertThat(response.statusCode() + " " + OnServer.text(response)).isEqualTo("200 " + its);
+            assertThat(response.statusCode() + " " + AbstractHttpTest.text(response))
+                    .isEqualTo("200 " + its);
         }
     }
 
     private static void assertRejected(HttpResponse<byte[]> response) {
-        assertThat(OnServer.problem(response)).isEqualTo("key-reused");
+        assertThat(AbstractHttpTest.problem(response)).isEqualTo("key-reused");
         assertThat(DONE).hasSize(1);
     }
 
     private static void assertReplayed(HttpResponse<byte[]> response) {
-        assertThat(OnServer.isReplay(response)).as(OnServer.text(response)).isTrue();
+        assertThat(AbstractHttpTest.isReplay(response))
+                .as(AbstractHttpTest.text(response))
+                .isTrue();
         assertThat(DONE).hasSize(1);
     }
 
     private HttpResponse<byte[]> sendAs(String type, String path, String body) throws Exception {
-        return server.send(OnServer.post(
+        return server.send(AbstractHttpTest.post(
                 server.request("others/" + path).headers(TestLogin.HEADER, "ann", "Idempotency-Key", key), type, body));
     }
 
@@ -205,7 +208,8 @@ class OtherRequestsTest {
     @Test
     void ignoredFormField_reachesTheMethod_andCountsInTheQuery() throws Exception {
         String type = "application/x-www-form-urlencoded";
-        assertThat(OnServer.text(sendAs(type, "forms", "amount=5&sentAt=1"))).isEqualTo("5 at 1");
+        assertThat(AbstractHttpTest.text(sendAs(type, "forms", "amount=5&sentAt=1")))
+                .isEqualTo("5 at 1");
         assertReplayed(sendAs(type, "forms", "sent%41t=2&amount=5"));
         assertRejected(sendAs(type, "forms", "amount=6&sentAt=1"));
         assertRejected(sendAs(type, "forms?sentAt=1", "amount=5&sentAt=1"));
@@ -251,7 +255,8 @@ class OtherRequestsTest {
     @Test
     void sameRequestThroughAnotherGateway_isReplayed() throws Exception {
         send("payouts", "{}", "X-Account", "north", "X-Request-Id", "1", "X-Forwarded-Prefix", "/v1");
-        assertThat(OnServer.isReplay(send("payouts", "{}", "X-Account", "north", "X-Request-Id", "2", "Via", "1.1 b")))
+        assertThat(AbstractHttpTest.isReplay(
+                        send("payouts", "{}", "X-Account", "north", "X-Request-Id", "2", "Via", "1.1 b")))
                 .isTrue();
         assertThat(DONE).hasSize(1);
     }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.requests;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +17,7 @@ import jakarta.ws.rs.core.EntityPart;
 import io.idempotent.Durability;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
+import io.idempotent.jaxrs.fixtures.Readers;
 
 /** The same methods twice: as they are, and idempotent. Their parameters come from the runtime's own reader of multipart bodies. */
 public class PartReaders {

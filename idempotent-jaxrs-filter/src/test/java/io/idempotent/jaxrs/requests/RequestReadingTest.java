@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.requests;
 
 import java.io.ByteArrayInputStream;
 import java.net.http.HttpRequest;
@@ -8,6 +8,8 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.Readers;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -15,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** An idempotent method reads what a plain one reads, whatever its parameters, once and not a byte less. */
-class RequestReadingTest extends OnServer {
+class RequestReadingTest extends AbstractHttpTest {
 
     static Stream<Arguments> requests() {
         String form = "application/x-www-form-urlencoded";

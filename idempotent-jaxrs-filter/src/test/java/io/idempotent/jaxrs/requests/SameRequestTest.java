@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.requests;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
 
-import io.idempotent.jaxrs.OnServer;
-import io.idempotent.jaxrs.Readers;
-import io.idempotent.jaxrs.RunningServer;
-import io.idempotent.jaxrs.TestLogin;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.Readers;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -182,9 +182,9 @@ class SameRequestTest {
     void otherSpelling_isTheSameRequest(List<Sent> requests) throws Exception {
         String key = "same" + requests.hashCode();
         HttpResponse<byte[]> first = post(key, requests.get(0));
-        assertThat(OnServer.isReplay(first)).isFalse();
+        assertThat(AbstractHttpTest.isReplay(first)).isFalse();
         for (Sent request : requests) {
-            assertThat(OnServer.isReplay(post(key, request)))
+            assertThat(AbstractHttpTest.isReplay(post(key, request)))
                     .as(request.toString())
                     .isTrue();
         }
@@ -210,7 +210,7 @@ class SameRequestTest {
     void path_countsByItsSegmentsAndTheirParameters() throws Exception {
         assertThat(post("guarded/called/a:b%20c", "path", json("{}")).statusCode())
                 .isEqualTo(200);
-        assertThat(OnServer.isReplay(post("guarded/called/%61%3ab%20c", "path", json("{}"))))
+        assertThat(AbstractHttpTest.isReplay(post("guarded/called/%61%3ab%20c", "path", json("{}"))))
                 .isTrue();
         assertThat(post("guarded/called/a:b+c", "path", json("{}")).statusCode())
                 .isEqualTo(422);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.requests;
 
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -24,10 +24,10 @@ import jakarta.ws.rs.core.Context;
 import io.idempotent.Durability;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
-import io.idempotent.jaxrs.OnServer;
-import io.idempotent.jaxrs.Readers;
-import io.idempotent.jaxrs.RunningServer;
-import io.idempotent.jaxrs.TestLogin;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.Readers;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -111,7 +111,7 @@ class ServletFormTest {
     private static HttpResponse<byte[]> sent(String path, String key, boolean isEarly, String body) throws Exception {
         HttpRequest.Builder request =
                 server.request(path).header(TestLogin.HEADER, "ann").header("Idempotency-Key", key);
-        return server.send(OnServer.post(
+        return server.send(AbstractHttpTest.post(
                 isEarly ? request.header("X-Early", "1") : request, "application/x-www-form-urlencoded", body));
     }
 
@@ -129,9 +129,9 @@ class ServletFormTest {
         String key = path + isEarly;
         HttpResponse<byte[]> first = sent(path, key, isEarly, form);
 
-        assertThat(OnServer.text(first)).isEqualTo(seen.replace(';', ','));
-        assertThat(OnServer.isReplay(first)).isFalse();
-        assertThat(OnServer.isReplay(sent(path, key, isEarly, "amount=1&amount=2&name=Ann%20%C3%A9")))
+        assertThat(AbstractHttpTest.text(first)).isEqualTo(seen.replace(';', ','));
+        assertThat(AbstractHttpTest.isReplay(first)).isFalse();
+        assertThat(AbstractHttpTest.isReplay(sent(path, key, isEarly, "amount=1&amount=2&name=Ann%20%C3%A9")))
                 .isTrue();
         assertThat(sent(path, key, isEarly, "name=Ann+%c3%a9&amount=1&amount=3").statusCode())
                 .isEqualTo(422);
@@ -139,7 +139,7 @@ class ServletFormTest {
 
     private static HttpResponse<byte[]> parts(String note, String boundary) throws Exception {
         String body = new String(Readers.multipart(), StandardCharsets.ISO_8859_1);
-        return server.send(OnServer.post(
+        return server.send(AbstractHttpTest.post(
                 server.request("forms/parts").header(TestLogin.HEADER, "ann").header("Idempotency-Key", "parts"),
                 "multipart/form-data;boundary=" + boundary,
                 body.replace("hello", note).replace("--border", "--" + boundary)));
@@ -149,9 +149,9 @@ class ServletFormTest {
     void parts_areFoundWhereTheyWouldBe_andCompared() throws Exception {
         HttpResponse<byte[]> first = parts("hello", "border");
 
-        assertThat(OnServer.text(first)).startsWith("hello 120000 ");
-        assertThat(OnServer.isReplay(first)).isFalse();
-        assertThat(OnServer.isReplay(parts("hello", "line"))).isTrue();
+        assertThat(AbstractHttpTest.text(first)).startsWith("hello 120000 ");
+        assertThat(AbstractHttpTest.isReplay(first)).isFalse();
+        assertThat(AbstractHttpTest.isReplay(parts("hello", "line"))).isTrue();
         assertThat(parts("changed", "border").statusCode()).isEqualTo(422);
     }
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.requests;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +18,8 @@ import jakarta.ws.rs.Produces;
 import io.idempotent.Durability;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 
 /** A server in a process of its own, for bodies that do not fit into its heap. It ends with its standard input. */
 public final class UploadServer {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.tokens;
 
 import java.io.StringReader;
 import java.net.http.HttpRequest;
@@ -13,6 +13,8 @@ import java.util.Optional;
 
 import jakarta.json.Json;
 
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.jaxrs.internal.token.TokenFormat;
 import io.idempotent.spi.Attempts;
 import io.idempotent.testing.Eventually;
@@ -23,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** One-time tokens, over real HTTP. */
-class TokenTest extends OnServer {
+public class TokenEndpointTest extends AbstractHttpTest {
 
     private static HttpResponse<byte[]> mint(String user, String query) throws Exception {
         return send(server.request("idempotent/token" + query)
@@ -31,7 +33,7 @@ class TokenTest extends OnServer {
                 .POST(HttpRequest.BodyPublishers.noBody()));
     }
 
-    static String token(String user) throws Exception {
+    public static String token(String user) throws Exception {
         return Json.createReader(new StringReader(text(mint(user, ""))))
                 .readObject()
                 .getString("token");

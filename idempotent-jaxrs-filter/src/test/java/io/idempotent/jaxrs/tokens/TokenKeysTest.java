@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.tokens;
 
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 
 import io.idempotent.internal.cdi.IdempotencyRuntime;
-import io.idempotent.jaxrs.OnServer;
-import io.idempotent.jaxrs.RunningServer;
-import io.idempotent.jaxrs.TestLogin;
 import io.idempotent.jaxrs.TokenResource;
-import io.idempotent.jaxrs.TokenUser;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
+import io.idempotent.jaxrs.fixtures.TokenUser;
 import io.idempotent.jaxrs.internal.request.KeyHeader;
 import io.idempotent.jaxrs.internal.token.TokenFormat;
 import io.idempotent.testing.Eventually;
@@ -73,7 +73,7 @@ class TokenKeysTest {
     }
 
     private static HttpResponse<byte[]> used(String token) throws Exception {
-        return server.send(OnServer.post(
+        return server.send(AbstractHttpTest.post(
                 server.request("token-user").header(TestLogin.HEADER, "ann").header(KeyHeader.NAME, token),
                 "text/plain",
                 "x"));
@@ -102,7 +102,7 @@ class TokenKeysTest {
                 HttpResponse<byte[]> answer = used(token);
 
                 assertThat(answer.statusCode()).isEqualTo(410);
-                assertThat(OnServer.problem(answer)).isEqualTo("token-expired");
+                assertThat(AbstractHttpTest.problem(answer)).isEqualTo("token-expired");
                 assertThat(log.warnings())
                         .filteredOn(line -> line.startsWith("IDEMPOTENT-750"))
                         .singleElement()
@@ -118,7 +118,7 @@ class TokenKeysTest {
         HttpResponse<byte[]> answer = used(token("new", OLD, Instant.now().plusSeconds(600), 4));
 
         assertThat(answer.statusCode()).isEqualTo(403);
-        assertThat(OnServer.problem(answer)).isEqualTo("token-invalid");
+        assertThat(AbstractHttpTest.problem(answer)).isEqualTo("token-invalid");
     }
 
     @Test
@@ -126,7 +126,7 @@ class TokenKeysTest {
         HttpResponse<byte[]> answer = used(token("new", NEW, Instant.now().minusSeconds(2), 5));
 
         assertThat(answer.statusCode()).isEqualTo(410);
-        assertThat(OnServer.problem(answer)).isEqualTo("token-expired");
+        assertThat(AbstractHttpTest.problem(answer)).isEqualTo("token-expired");
     }
 
     /** A forged token does not tell whether it would have expired. */
@@ -167,7 +167,7 @@ class TokenKeysTest {
                         TokenFormat.encoded(new byte[TokenFormat.NONCE])),
                 NEW,
                 new TokenFormat.Audience(Optional.empty(), "ann", "token-brief"));
-        HttpRequest.Builder request = OnServer.post(
+        HttpRequest.Builder request = AbstractHttpTest.post(
                 server.request("token-user/brief")
                         .header(TestLogin.HEADER, "ann")
                         .header(KeyHeader.NAME, token),

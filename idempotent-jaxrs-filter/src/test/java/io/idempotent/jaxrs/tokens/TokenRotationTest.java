@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.tokens;
 
 import java.io.StringReader;
 import java.net.http.HttpRequest;
@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 
 import jakarta.json.Json;
 
-import io.idempotent.jaxrs.GoldenServer;
+import io.idempotent.jaxrs.fixtures.GoldenServer;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.Page;
 import io.idempotent.testing.TestDatabase;
@@ -47,7 +47,7 @@ class TokenRotationTest {
 
             import io.agroal.api.AgroalDataSource;
             import io.idempotent.*;
-            import io.idempotent.jaxrs.testing.Database;
+            import io.idempotent.jaxrs.fixtures.Database;
             import jakarta.enterprise.context.ApplicationScoped;
             import jakarta.ws.rs.*;
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.transactions;
 
 import java.net.http.HttpRequest;
 import java.util.Map;
@@ -16,7 +16,7 @@ import jakarta.ws.rs.ext.ExceptionMapper;
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
-import io.idempotent.jaxrs.RunningServer;
+import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.transactions;
 
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
@@ -29,10 +29,10 @@ import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.OnErrorStatus;
 import io.idempotent.Recovery;
-import io.idempotent.jaxrs.RunningServer;
-import io.idempotent.jaxrs.TestLogin;
 import io.idempotent.jaxrs.TokenResource;
-import io.idempotent.jaxrs.testing.Database;
+import io.idempotent.jaxrs.fixtures.Database;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.transactions;
 
 import java.net.http.HttpResponse;
 import java.time.Duration;
 
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.DoubtDesk;
 import io.idempotent.testing.Eventually;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -14,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** An operation of which nobody knows whether it was done, from the first response to the reconciler's verdict. */
-class DoubtTest extends OnServer {
+class DoubtTest extends AbstractHttpTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @BeforeEach

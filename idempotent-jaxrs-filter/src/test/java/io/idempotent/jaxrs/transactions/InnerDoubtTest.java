@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs;
+package io.idempotent.jaxrs.transactions;
 
 import java.net.http.HttpResponse;
 
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** An idempotent request whose method calls an operation that is in doubt and acknowledges it for its own callers. */
-class InnerDoubtTest extends OnServer {
+class InnerDoubtTest extends AbstractHttpTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"alone/doubtful", "later/doubtful"})

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.transactions;
 
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -27,8 +27,8 @@ import io.idempotent.IdempotencyContext;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.Recovery;
-import io.idempotent.jaxrs.OnServer;
-import io.idempotent.jaxrs.RunningServer;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -141,7 +141,7 @@ public class NotDoneOverHttpTest {
                 .header("Idempotency-Key", id)
                 .header("Signature", signature)
                 .POST(HttpRequest.BodyPublishers.noBody()));
-        return response.statusCode() + " " + OnServer.text(response);
+        return response.statusCode() + " " + AbstractHttpTest.text(response);
     }
 
     private void assertRedeliveryBooksOnce(String path) throws Exception {

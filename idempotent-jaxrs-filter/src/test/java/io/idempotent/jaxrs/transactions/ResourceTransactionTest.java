@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.transactions;
 
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -41,9 +41,9 @@ import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.TransactionLostException;
 import io.idempotent.WhenSucceeded;
-import io.idempotent.jaxrs.OnServer;
-import io.idempotent.jaxrs.RunningServer;
-import io.idempotent.jaxrs.testing.Database;
+import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.Database;
+import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
@@ -107,7 +107,7 @@ public class ResourceTransactionTest {
 
         assertThat(first.statusCode()).isEqualTo(status);
         if (status == 503) {
-            assertThat(OnServer.problem(first)).isEqualTo("outcome-unknown");
+            assertThat(AbstractHttpTest.problem(first)).isEqualTo("outcome-unknown");
         }
         assertThat(rows()).isZero();
         assertThat(post(path).statusCode()).isEqualTo(200);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.dedicated;
+package io.idempotent.jaxrs.transactions;
 
 import java.net.http.HttpRequest;
 import java.util.List;
@@ -25,8 +25,8 @@ import io.idempotent.KeyType;
 import io.idempotent.KeyedCall;
 import io.idempotent.OnErrorStatus;
 import io.idempotent.Recovery;
-import io.idempotent.jaxrs.RunningServer;
-import io.idempotent.jaxrs.testing.Database;
+import io.idempotent.jaxrs.fixtures.Database;
+import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

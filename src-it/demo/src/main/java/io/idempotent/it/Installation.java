@@ -85,8 +85,8 @@ public final class Installation implements AutoCloseable {
         return server != ended;
     }
 
-    public Desk desk() {
-        return new Desk(server.address());
+    public SampleClient desk() {
+        return new SampleClient(server.address());
     }
 
     @Override

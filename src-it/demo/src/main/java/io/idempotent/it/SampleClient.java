@@ -26,7 +26,7 @@ import jakarta.json.JsonReader;
 import jakarta.json.JsonValue;
 
 /** The sample's HTTP interface, seen from outside. Thread-safe. */
-public final class Desk {
+public final class SampleClient {
     private static final String CLERK =
             "Basic " + Base64.getEncoder().encodeToString("clerk:desk".getBytes(StandardCharsets.UTF_8));
 
@@ -37,7 +37,7 @@ public final class Desk {
 
     private final URI api;
 
-    public Desk(URI address) {
+    public SampleClient(URI address) {
         this.api = address.resolve("api/");
     }
 

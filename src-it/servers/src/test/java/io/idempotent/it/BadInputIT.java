@@ -22,7 +22,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 class BadInputIT {
     private static final String JSON = "application/json";
 
-    private Desk desk;
+    private SampleClient desk;
     private Records records;
 
     @BeforeEach
@@ -56,15 +56,15 @@ class BadInputIT {
     @MethodSource("badInput")
     void badInput_isRejectedAndLeavesNothing(
             String what, String channel, String mediaType, String body, int status, String said) throws Exception {
-        int bookingsBefore = desk.ledger(Desk.Method.GUARDED).size();
+        int bookingsBefore = desk.ledger(SampleClient.Method.GUARDED).size();
         long recordsBefore = records.count();
 
-        HttpResponse<String> answer = desk.send(desk.post(Desk.Method.GUARDED, channel, mediaType, body));
+        HttpResponse<String> answer = desk.send(desk.post(SampleClient.Method.GUARDED, channel, mediaType, body));
 
         assertThat(answer.statusCode()).as(what).isEqualTo(status);
         assertThat(answer.headers().firstValue("Content-Type")).hasValue("application/problem+json");
         assertThat(answer.body()).contains(said);
-        assertThat(desk.ledger(Desk.Method.GUARDED)).hasSize(bookingsBefore);
+        assertThat(desk.ledger(SampleClient.Method.GUARDED)).hasSize(bookingsBefore);
         assertThat(records.count()).isEqualTo(recordsBefore);
     }
 
@@ -73,7 +73,7 @@ class BadInputIT {
         Payment payment = Payment.fresh().withNotifyId(quoted(255));
         long recordsBefore = records.count();
 
-        HttpResponse<String> answer = desk.deliver(Desk.Method.GUARDED, "alipay", payment.json());
+        HttpResponse<String> answer = desk.deliver(SampleClient.Method.GUARDED, "alipay", payment.json());
 
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(records.count()).isEqualTo(recordsBefore + 1);

@@ -15,7 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
-import io.idempotent.it.Desk.Method;
+import io.idempotent.it.SampleClient.Method;
 import io.idempotent.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class CallbackIT {
     private static final String CHANNEL = "alipay";
 
-    private Desk desk;
+    private SampleClient desk;
 
     @BeforeEach
     void open(Installation installation) {
@@ -76,7 +76,7 @@ class CallbackIT {
         Payment payment = Payment.fresh();
 
         HttpResponse<String> answer = desk.send(desk.post(Method.GUARDED, "wechat", "application/json", payment.json())
-                .setHeader("X-Signature", Desk.signature(CHANNEL, payment.json())));
+                .setHeader("X-Signature", SampleClient.signature(CHANNEL, payment.json())));
 
         assertProblem(answer, 403, "about:blank");
         assertThat(bookings(Method.GUARDED, payment)).isZero();

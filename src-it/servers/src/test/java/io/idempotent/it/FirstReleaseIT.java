@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
-import io.idempotent.it.Desk.Method;
+import io.idempotent.it.SampleClient.Method;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Release;
 import io.idempotent.testing.archive.TestArchives;
@@ -38,7 +38,7 @@ class FirstReleaseIT {
 
     private static Path directory;
     private static PayaraMicro server;
-    private static Desk desk;
+    private static SampleClient desk;
 
     @BeforeAll
     static void deploy() throws IOException {
@@ -49,7 +49,7 @@ class FirstReleaseIT {
                 "IDEMPOTENT_HTTP_STRICT", "true",
                 "IDEMPOTENT_SQL_RESERVATIONS_PER_TRANSACTION", "1");
         server = PayaraMicro.start(payara, application(payara), directory, "api/ledger", settings);
-        desk = new Desk(server.address());
+        desk = new SampleClient(server.address());
         desk.endTrouble();
     }
 

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Many threads that begin together. What one of them throws first is thrown to the test at once. */
-public final class Crowd {
-    private Crowd() {}
+public final class ConcurrentCalls {
+    private ConcurrentCalls() {}
 
     /** What each does, by its number from 0. */
     public interface Member {

@@ -16,11 +16,11 @@ import io.agroal.api.AgroalDataSource;
 import io.idempotent.DocumentNumbers;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
+import io.idempotent.internal.sql.AbstractSqlTest;
 import io.idempotent.internal.sql.Backoff;
-import io.idempotent.internal.sql.OnDatabase;
 import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.SqlFixture;
-import io.idempotent.testing.Crowd;
+import io.idempotent.testing.ConcurrentCalls;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.Soak;
@@ -35,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 @Tag("slow")
 @OnDatabases
-class DocumentNumbersTest extends OnDatabase {
+class DocumentNumbersTest extends AbstractSqlTest {
     private static final int THREADS = 16;
     private static final Duration BOUND = Duration.ofMinutes(10);
 
@@ -134,7 +134,7 @@ class DocumentNumbersTest extends OnDatabase {
         List<String> series = List.of(anySeries(), anySeries(), anySeries());
         Set<String> drawn = ConcurrentHashMap.newKeySet();
 
-        Crowd.once(8, BOUND, thread -> {
+        ConcurrentCalls.once(8, BOUND, thread -> {
             for (int i = 0; i < 90; i++) {
                 String one = series.get(i % 3);
                 assertThat(drawn.add(one + numbers.next(one))).isTrue();
@@ -156,7 +156,7 @@ class DocumentNumbersTest extends OnDatabase {
         for (int i = 0; i < series; i++) {
             String one = anySeries();
             drawn.clear();
-            Crowd.once(8, BOUND, thread -> drawn.add(numbers.next(one)));
+            ConcurrentCalls.once(8, BOUND, thread -> drawn.add(numbers.next(one)));
             assertThat(drawn).containsExactlyInAnyOrder(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L);
         }
         assertThat(repeated).as("deadlocks").hasValue(0);
@@ -193,7 +193,7 @@ class DocumentNumbersTest extends OnDatabase {
         Set<Long> drawn = ConcurrentHashMap.newKeySet();
         try (AgroalDataSource second = JtaServer.pool(server().url(), 20)) {
             List<DocumentNumbers> nodes = List.of(numbers(block), numbers(second, block));
-            Crowd.once(THREADS, BOUND, thread -> {
+            ConcurrentCalls.once(THREADS, BOUND, thread -> {
                 for (int i = 0; i < count / THREADS; i++) {
                     assertThat(drawn.add(allocateBlock(nodes.get(thread % 2), series, i % 4 == 0)))
                             .isTrue();

@@ -27,7 +27,7 @@ import io.idempotent.internal.reconcile.ReconciliationDecision;
 import io.idempotent.internal.reconcile.ReconciliationJob;
 import io.idempotent.internal.result.JsonbResultCodec;
 import io.idempotent.internal.settings.Settings;
-import io.idempotent.internal.sql.OnDatabase;
+import io.idempotent.internal.sql.AbstractSqlTest;
 import io.idempotent.internal.sql.RedactedSqlError;
 import io.idempotent.internal.sql.Row.FencingToken;
 import io.idempotent.internal.sql.statement.SqlStatement;
@@ -53,7 +53,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** What nodes do to each other's rows when nobody ends them. */
 @OnDatabases
-class InDoubtRecordsTest extends OnDatabase {
+class InDoubtRecordsTest extends AbstractSqlTest {
     private static final int NODES = 3;
     private static final int DEAD = 12;
     private static final int BATCH = 5;

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 
 import io.idempotent.Recovery;
 import io.idempotent.internal.reconcile.InDoubtRecords.InDoubtRecord;
-import io.idempotent.internal.sql.OnDatabase;
+import io.idempotent.internal.sql.AbstractSqlTest;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs the statements that {@code docs/runbooks.md} gives to people. */
 @OnDatabases
-class ManualReconciliationTest extends OnDatabase {
+class ManualReconciliationTest extends AbstractSqlTest {
     private static final String OPERATION = "by hand";
     private static final Duration TURN = Duration.ofMinutes(5);
 

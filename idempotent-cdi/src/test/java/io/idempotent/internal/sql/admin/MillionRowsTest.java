@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.idempotent.internal.sql.OnDatabase;
+import io.idempotent.internal.sql.AbstractSqlTest;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.SqlFixture;
 import io.idempotent.spi.Acquisition;
@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The purge of many expired records, a million with {@code -Dsoak}, blocks no caller. */
 @Tag("long")
 @OnDatabases({TestDatabase.POSTGRESQL, TestDatabase.MARIADB})
-class MillionRowsTest extends OnDatabase {
+class MillionRowsTest extends AbstractSqlTest {
     private static final int ROWS = Soak.length(50_000, 1_000_000);
 
     /** So that a few thousand calls go through all of them. */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.idempotent.internal.sql.OnDatabase;
+import io.idempotent.internal.sql.AbstractSqlTest;
 import io.idempotent.internal.sql.Row.FencingToken;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.spi.Acquisition;
@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 @OnDatabases
-class PurgeTest extends OnDatabase {
+class PurgeTest extends AbstractSqlTest {
     private static final int BATCH = 2;
 
     @BeforeEach

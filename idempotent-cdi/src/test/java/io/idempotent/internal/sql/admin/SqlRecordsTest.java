@@ -20,7 +20,7 @@ import io.idempotent.internal.outcome.OutcomeKind;
 import io.idempotent.internal.reconcile.InDoubtRecords.InDoubtRecord;
 import io.idempotent.internal.reconcile.ReconciliationDecision;
 import io.idempotent.internal.settings.SettingsReader;
-import io.idempotent.internal.sql.OnDatabase;
+import io.idempotent.internal.sql.AbstractSqlTest;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Row.FencingToken;
 import io.idempotent.internal.sql.SqlStore;
@@ -42,7 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** What operators decide is compared with what they saw, on every database. */
 @OnDatabases
-class SqlRecordsTest extends OnDatabase {
+class SqlRecordsTest extends AbstractSqlTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
     @BeforeEach

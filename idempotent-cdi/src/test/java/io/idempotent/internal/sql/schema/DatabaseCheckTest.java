@@ -22,8 +22,8 @@ import io.idempotent.Recovery;
 import io.idempotent.internal.reconcile.InDoubtRecords.InDoubtRecord;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.SchemaMode;
+import io.idempotent.internal.sql.AbstractSqlTest;
 import io.idempotent.internal.sql.Dialect;
-import io.idempotent.internal.sql.OnDatabase;
 import io.idempotent.internal.sql.Samples;
 import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.SqlFixture;
@@ -69,11 +69,12 @@ class DatabaseCheckTest extends Samples {
                 AgroalDataSource pool = JtaServer.pool("jdbc:h2:mem:" + UUID.randomUUID() + ";MODE=" + mode, 10)) {
             SqlStore store = new SqlStore(fixture.started(pool));
             Reservation.Origin withoutKey = new Reservation.Origin(Optional.empty(), "job", "");
-            Hold hold =
-                    OnDatabase.hold(store.acquire(OnDatabase.reservation(anyDigest(), withoutKey, Recovery.RECONCILE)));
+            Hold hold = AbstractSqlTest.hold(
+                    store.acquire(AbstractSqlTest.reservation(anyDigest(), withoutKey, Recovery.RECONCILE)));
 
             for (int i = 0; i < 2; i++) {
-                assertThat(store.renew(List.of(OnDatabase.renewal(hold)))).containsExactly(Renewal.Answer.CONFIRMED);
+                assertThat(store.renew(List.of(AbstractSqlTest.renewal(hold))))
+                        .containsExactly(Renewal.Answer.CONFIRMED);
             }
             SqlAdmin.of(store).doubts().endExpired(10, ended -> {});
             store.doubt(hold, Doubt.FAILED, Duration.ZERO);
@@ -81,9 +82,10 @@ class DatabaseCheckTest extends Samples {
                     .extracting(InDoubtRecord::origin)
                     .containsExactly(withoutKey);
             assertThat(SqlAdmin.of(store).purge().run()).isZero();
-            Hold done = OnDatabase.hold(store.acquire(OnDatabase.reservation(anyDigest())));
+            Hold done = AbstractSqlTest.hold(store.acquire(AbstractSqlTest.reservation(anyDigest())));
             store.completeApart(done, keep(""));
-            assertThat(store.acquire(OnDatabase.reservation(done.digest()))).isInstanceOf(Acquisition.Succeeded.class);
+            assertThat(store.acquire(AbstractSqlTest.reservation(done.digest())))
+                    .isInstanceOf(Acquisition.Succeeded.class);
             assertThat(SqlAdmin.of(store).identity())
                     .isEqualTo(SqlAdmin.of(store).identity());
         }
@@ -348,7 +350,7 @@ class DatabaseCheckTest extends Samples {
                 assertThat(problems(database, advised)).isEmpty();
                 assertThat(warnings).isEmpty();
                 SqlStore store = new SqlStore(database);
-                Hold hold = OnDatabase.hold(store.acquire(OnDatabase.reservation(anyDigest())));
+                Hold hold = AbstractSqlTest.hold(store.acquire(AbstractSqlTest.reservation(anyDigest())));
                 // The record of an HTTP request can hold its body twice.
                 Bytes allEscaped = Bytes.of(new byte[2 * advised]);
                 assertThat(store.completeApart(hold, Completion.keep(allEscaped, RETENTION, Optional.empty())))

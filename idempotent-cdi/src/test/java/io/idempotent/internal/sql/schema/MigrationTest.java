@@ -25,10 +25,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.idempotent.Recovery;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.SchemaMode;
+import io.idempotent.internal.sql.AbstractSqlTest;
 import io.idempotent.internal.sql.Backoff;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Migration;
-import io.idempotent.internal.sql.OnDatabase;
 import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.SqlFixture;
 import io.idempotent.internal.sql.SqlStore;
@@ -56,7 +56,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Each test begins with the tables of migration 1, which both earlier releases have. */
 @OnDatabases
-class MigrationTest extends OnDatabase {
+class MigrationTest extends AbstractSqlTest {
     private static final int MAX_RESULT = 1_048_576;
     private static final Completion DONE =
             Completion.keep(Bytes.of(new byte[] {1}), Duration.ofHours(1), Optional.empty());

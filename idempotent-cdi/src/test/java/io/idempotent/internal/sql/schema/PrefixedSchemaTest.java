@@ -14,7 +14,7 @@ import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.SchemaMode;
 import io.idempotent.internal.settings.TablePrefix;
-import io.idempotent.internal.sql.OnDatabase;
+import io.idempotent.internal.sql.AbstractSqlTest;
 import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.SqlFixture;
 import io.idempotent.internal.sql.SqlStore;
@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
     TestDatabase.HSQLDB,
     TestDatabase.H2_ORACLE
 })
-class PrefixedSchemaTest extends OnDatabase {
+class PrefixedSchemaTest extends AbstractSqlTest {
     private final List<Problem> warnings = new ArrayList<>();
 
     private SqlDatabase named(String prefix) {

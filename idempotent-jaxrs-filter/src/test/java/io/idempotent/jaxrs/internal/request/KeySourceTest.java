@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-import io.idempotent.jaxrs.Deliveries;
+import io.idempotent.jaxrs.fixtures.Deliveries;
 import io.idempotent.jaxrs.internal.replay.Resource;
 import io.idempotent.spi.HttpSettings;
 import org.junit.jupiter.api.Test;

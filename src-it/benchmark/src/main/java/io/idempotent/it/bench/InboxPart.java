@@ -24,7 +24,7 @@ final class InboxPart implements Part {
         List<String> rows = Selection.rows(InboxRows.NAMES);
         for (String product : Selection.databases()) {
             try (DatabaseUnderTest server = start(product);
-                    Distance proxy = Distance.to(
+                    LatencyProxy proxy = LatencyProxy.to(
                             URI.create("tcp://127.0.0.1:" + server.port()),
                             Selection.latency().orElse(Duration.ZERO).dividedBy(2))) {
                 measure(setting, server, Selection.latency().isPresent() ? proxy.port() : server.port(), rows);

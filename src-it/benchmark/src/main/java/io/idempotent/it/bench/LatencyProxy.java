@@ -19,7 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 
 /** Stands before a server on this machine and makes it as far away as a network does: all bytes come later, in their order. */
-final class Distance implements AutoCloseable {
+final class LatencyProxy implements AutoCloseable {
     private static final int CHUNK = 64 * 1024;
 
     private final URI server;
@@ -27,14 +27,14 @@ final class Distance implements AutoCloseable {
     private final ServerSocket entrance;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
-    private Distance(URI server, Duration oneWay) throws IOException {
+    private LatencyProxy(URI server, Duration oneWay) throws IOException {
         this.server = server;
         this.nanos = oneWay.toNanos();
         this.entrance = new ServerSocket(0, 1024, InetAddress.getLoopbackAddress());
     }
 
-    static Distance to(URI server, Duration oneWay) throws IOException {
-        Distance distance = new Distance(server, oneWay);
+    static LatencyProxy to(URI server, Duration oneWay) throws IOException {
+        LatencyProxy distance = new LatencyProxy(server, oneWay);
         inBackground(distance::accept);
         return distance;
     }

@@ -14,9 +14,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-import io.idempotent.it.Desk;
 import io.idempotent.it.PayaraMicro;
 import io.idempotent.it.Payment;
+import io.idempotent.it.SampleClient;
 
 /** End to end: the sample on Payara Micro, a booking whose key is reserved or claimed against its unguarded twin. */
 final class ServerPart implements Part {
@@ -84,7 +84,7 @@ final class ServerPart implements Part {
                     HttpRequest request = HttpRequest.newBuilder(path)
                             .timeout(Load.REQUEST_TIMEOUT)
                             .header("Content-Type", "application/json")
-                            .header("X-Signature", Desk.signature("bench", body))
+                            .header("X-Signature", SampleClient.signature("bench", body))
                             .POST(HttpRequest.BodyPublishers.ofString(body))
                             .build();
                     long begin = System.nanoTime();

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 import jakarta.json.Json;
 
-import io.idempotent.it.Desk;
+import io.idempotent.it.SampleClient;
 import io.idempotent.testing.Eventually;
 
 /**
@@ -21,8 +21,8 @@ import io.idempotent.testing.Eventually;
 public final class Clients {
     private static final int RUN_LIMIT_MINUTES = 3;
 
-    private final Desk desk;
-    private final Desk.Method method;
+    private final SampleClient desk;
+    private final SampleClient.Method method;
     private final Plan plan;
 
     /**
@@ -32,7 +32,7 @@ public final class Clients {
      * @param method which of the two methods
      * @param plan its channel names what they ask for: orders or transfers
      */
-    public Clients(Desk desk, Desk.Method method, Plan plan) {
+    public Clients(SampleClient desk, SampleClient.Method method, Plan plan) {
         this.desk = desk;
         this.method = method;
         this.plan = plan;

@@ -5,8 +5,8 @@ package io.idempotent.it.demo;
 import java.io.PrintStream;
 import java.time.Duration;
 
-import io.idempotent.it.Desk;
 import io.idempotent.it.Installation;
+import io.idempotent.it.SampleClient;
 
 /**
  * Plays a payment channel, somebody who clicks too often and a client that never hears a response, each against an
@@ -21,11 +21,11 @@ public final class Demo {
     private static final Duration LATENESS = PaymentChannel.ANSWER_LIMIT.plusMillis(500);
 
     private final Installation installation;
-    private final Stage stage;
+    private final DemoPage stage;
     private final Switches switches;
     private final PrintStream out;
 
-    private Demo(Installation installation, Stage stage, Switches switches, PrintStream out) {
+    private Demo(Installation installation, DemoPage stage, Switches switches, PrintStream out) {
         this.installation = installation;
         this.stage = stage;
         this.switches = switches;
@@ -38,7 +38,7 @@ public final class Demo {
     }
 
     private static boolean run(Switches switches, PrintStream out) throws InterruptedException {
-        try (Stage stage = new Stage(PLAN);
+        try (DemoPage stage = new DemoPage(PLAN);
                 Installation installation = start(stage, out)) {
             Demo demo = new Demo(installation, stage, switches, out);
             boolean proven = demo.play();
@@ -49,7 +49,7 @@ public final class Demo {
         }
     }
 
-    private static Installation start(Stage stage, PrintStream out) {
+    private static Installation start(DemoPage stage, PrintStream out) {
         out.println("Watch the demo at " + stage.address());
         out.println("Starting Redis and Payara Micro; this takes half a minute ...");
         Installation installation = Installation.start("demo");
@@ -61,8 +61,8 @@ public final class Demo {
     private boolean play() throws InterruptedException {
         out.println("The sample application runs at " + installation.server().address());
         out.println("A payment provider delivers 200 notifications, each five times, and retries after every failure:");
-        Tally unguarded = play(Desk.Method.UNGUARDED, () -> {});
-        Tally guarded = play(Desk.Method.GUARDED, switches.killRedis() ? this::killRedis : () -> {});
+        Tally unguarded = play(SampleClient.Method.UNGUARDED, () -> {});
+        Tally guarded = play(SampleClient.Method.GUARDED, switches.killRedis() ? this::killRedis : () -> {});
         installation.desk().endTrouble();
         boolean proven = unguarded.doubleBooked() > 0 && guarded.isEachBookedOnce();
         // All of them are shown, also after one that is not proven.
@@ -73,12 +73,12 @@ public final class Demo {
 
     private boolean ordersAreProven() throws InterruptedException {
         out.println("A user submits one order form 100 times at once, with the same token:");
-        Tally unguarded = orders(Desk.Method.UNGUARDED);
-        Tally guarded = orders(Desk.Method.GUARDED);
+        Tally unguarded = orders(SampleClient.Method.UNGUARDED);
+        Tally guarded = orders(SampleClient.Method.GUARDED);
         return unguarded.doubleBooked() > 0 && guarded.isEachBookedOnce();
     }
 
-    private Tally orders(Desk.Method method) throws InterruptedException {
+    private Tally orders(SampleClient.Method method) throws InterruptedException {
         new Clients(installation.desk(), method, ORDERS).clickTooOften();
         Tally tally = Tally.settled(installation.desk(), method, ORDERS);
         out.println(tally.line(method.book(), "tokens", "submits"));
@@ -87,20 +87,20 @@ public final class Demo {
 
     private boolean transfersAreProven() throws InterruptedException {
         out.println("A client sends 100 transfers, each three times with the same Idempotency-Key:");
-        Tally unguarded = transfers(Desk.Method.UNGUARDED);
-        Tally guarded = transfers(Desk.Method.GUARDED);
+        Tally unguarded = transfers(SampleClient.Method.UNGUARDED);
+        Tally guarded = transfers(SampleClient.Method.GUARDED);
         return unguarded.doubleBooked() > 0 && guarded.isEachBookedOnce();
     }
 
-    private Tally transfers(Desk.Method method) throws InterruptedException {
+    private Tally transfers(SampleClient.Method method) throws InterruptedException {
         new Clients(installation.desk(), method, TRANSFERS).retryWithoutResponses();
         Tally tally = Tally.settled(installation.desk(), method, TRANSFERS);
         out.println(tally.line(method.book(), "keys", "requests"));
         return tally;
     }
 
-    private Tally play(Desk.Method method, Runnable halfway) throws InterruptedException {
-        Desk desk = installation.desk();
+    private Tally play(SampleClient.Method method, Runnable halfway) throws InterruptedException {
+        SampleClient desk = installation.desk();
         desk.makeTrouble(FAILING_PERCENT, LATE_PERCENT, LATENESS);
         PaymentChannel channel = new PaymentChannel(desk, method, PLAN);
         stage.show(method, channel.progress());

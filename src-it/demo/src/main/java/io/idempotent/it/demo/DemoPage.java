@@ -24,15 +24,15 @@ import jakarta.json.JsonObjectBuilder;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.idempotent.it.Desk;
 import io.idempotent.it.Installation;
+import io.idempotent.it.SampleClient;
 import io.idempotent.testing.Loopback;
 
 /**
  * The page on which one watches the demonstration, and takes part in it. This process serves it, which is there before the
  * server of the desk and outlives Redis. Thread-safe.
  */
-final class Stage implements AutoCloseable {
+final class DemoPage implements AutoCloseable {
     private static final Map<String, String> FILES = Map.of(
             "/", "text/html;charset=UTF-8", "/page.css", "text/css", "/page.js", "text/javascript;charset=UTF-8");
 
@@ -43,10 +43,10 @@ final class Stage implements AutoCloseable {
     private final Plan plan;
     private final HttpServer server;
     private final ExecutorService threads = Executors.newFixedThreadPool(4);
-    private final Map<Desk.Method, Progress> progress = new ConcurrentHashMap<>();
+    private final Map<SampleClient.Method, Progress> progress = new ConcurrentHashMap<>();
     private volatile Optional<Visitor> visitor = Optional.empty();
 
-    Stage(Plan plan) {
+    DemoPage(Plan plan) {
         this.plan = plan;
         try {
             this.server = HttpServer.create(new InetSocketAddress(Loopback.address(), 0), 0);
@@ -72,7 +72,7 @@ final class Stage implements AutoCloseable {
         visitor.ifPresent(Visitor::invite);
     }
 
-    void show(Desk.Method method, Progress deliveries) {
+    void show(SampleClient.Method method, Progress deliveries) {
         progress.put(method, deliveries);
     }
 
@@ -112,7 +112,7 @@ final class Stage implements AutoCloseable {
     }
 
     private static byte[] file(String name) throws IOException {
-        try (InputStream file = Stage.class.getResourceAsStream(name.substring(1))) {
+        try (InputStream file = DemoPage.class.getResourceAsStream(name.substring(1))) {
             return file.readAllBytes();
         }
     }
@@ -121,7 +121,7 @@ final class Stage implements AutoCloseable {
         JsonObjectBuilder state =
                 Json.createObjectBuilder().add("payments", plan.notifications()).add("deliveries", plan.deliveries());
         visitor.ifPresent(present -> {
-            for (Desk.Method method : Desk.Method.values()) {
+            for (SampleClient.Method method : SampleClient.Method.values()) {
                 state.add(method.book(), book(method, present.entries(method)));
             }
             present.describe(state);
@@ -130,7 +130,7 @@ final class Stage implements AutoCloseable {
     }
 
     /** How often each payment is in a book, and how much too much that is. */
-    private JsonObjectBuilder book(Desk.Method method, List<JsonObject> entries) {
+    private JsonObjectBuilder book(SampleClient.Method method, List<JsonObject> entries) {
         Map<String, List<BigDecimal>> amounts = entries.stream()
                 .filter(entry -> entry.getString("channel").equals(plan.channel()))
                 .collect(Collectors.groupingBy(

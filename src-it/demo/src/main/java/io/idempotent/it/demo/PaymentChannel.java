@@ -11,7 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-import io.idempotent.it.Desk;
+import io.idempotent.it.SampleClient;
 import io.idempotent.testing.Eventually;
 
 /**
@@ -27,8 +27,8 @@ public final class PaymentChannel {
     private static final Duration PAUSE = Duration.ofMillis(250);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
 
-    private final Desk desk;
-    private final Desk.Method method;
+    private final SampleClient desk;
+    private final SampleClient.Method method;
     private final Plan plan;
     private final Progress progress = new Progress();
     private final Instant deadline = Instant.now().plus(RUN_LIMIT);
@@ -40,7 +40,7 @@ public final class PaymentChannel {
      * @param method to which of the two methods
      * @param plan what it delivers
      */
-    public PaymentChannel(Desk desk, Desk.Method method, Plan plan) {
+    public PaymentChannel(SampleClient desk, SampleClient.Method method, Plan plan) {
         this.desk = desk;
         this.method = method;
         this.plan = plan;
@@ -71,7 +71,7 @@ public final class PaymentChannel {
     }
 
     private String line() {
-        return progress.line(method == Desk.Method.GUARDED ? "with @Idempotent" : "without @Idempotent", plan);
+        return progress.line(method == SampleClient.Method.GUARDED ? "with @Idempotent" : "without @Idempotent", plan);
     }
 
     private void deliver(int number, Runnable halfway) {

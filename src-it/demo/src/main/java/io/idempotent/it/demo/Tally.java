@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import io.idempotent.it.Desk;
+import io.idempotent.it.SampleClient;
 import io.idempotent.testing.Eventually;
 
 /**
@@ -27,7 +27,7 @@ public record Tally(Plan plan, int ledger, long doubleBooked, long lost) {
     private static final Duration SETTLING_LIMIT = Duration.ofMinutes(1);
 
     /** Counts when the books no longer change: the desk may still be processing deliveries that were given up. */
-    public static Tally settled(Desk desk, Desk.Method method, Plan plan) {
+    public static Tally settled(SampleClient desk, SampleClient.Method method, Plan plan) {
         Instant deadline = Instant.now().plus(SETTLING_LIMIT);
         Tally before = of(desk, method, plan);
         while (true) {
@@ -73,7 +73,7 @@ public record Tally(Plan plan, int ledger, long doubleBooked, long lost) {
                         lost);
     }
 
-    private static Tally of(Desk desk, Desk.Method method, Plan plan) {
+    private static Tally of(SampleClient desk, SampleClient.Method method, Plan plan) {
         return of(
                 plan,
                 desk.ledger(method).stream()

@@ -24,9 +24,9 @@ import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 
-import io.idempotent.it.Desk;
-import io.idempotent.it.Desk.Method;
 import io.idempotent.it.Installation;
+import io.idempotent.it.SampleClient;
+import io.idempotent.it.SampleClient.Method;
 import io.idempotent.testing.Eventually;
 
 /** What a visitor of the page can do, each time to both methods, and what came of it. Thread-safe: one deed at a time. */
@@ -36,7 +36,7 @@ final class Visitor {
     private static final Pattern TITLE = Pattern.compile("\"title\":\"([^\"]*)\"");
 
     private final Installation installation;
-    private final Desk desk;
+    private final SampleClient desk;
     private final ReentrantLock one = new ReentrantLock();
     private final AtomicBoolean isDoing = new AtomicBoolean();
     private final Map<String, Deed> deeds = new ConcurrentHashMap<>();

@@ -1,17 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.archive;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-import io.idempotent.it.matrix.shop.Charges;
-import io.idempotent.it.matrix.shop.MigratingListener;
-import io.idempotent.it.matrix.shop.MigratingSingleton;
-import io.idempotent.it.matrix.shop.Unused;
-import io.idempotent.it.matrix.shop.UnusedInAJar;
+import io.idempotent.it.archive.shop.Charges;
+import io.idempotent.it.archive.shop.MigratingListener;
+import io.idempotent.it.archive.shop.MigratingSingleton;
+import io.idempotent.it.archive.shop.Unused;
+import io.idempotent.it.archive.shop.UnusedInAJar;
+import io.idempotent.it.server.BuildOutputs;
+import io.idempotent.it.server.Deployment;
 import io.idempotent.testing.Page;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
@@ -21,7 +25,7 @@ import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
 /** What runs on a server during the suite. */
-final class Applications {
+public final class Applications {
     private static final String SCENARIOS_READY = "api/effects/none";
     private static final String SCENARIOS_SETTINGS = """
             idempotent.datasource=java:comp/DefaultDataSource
@@ -48,16 +52,16 @@ final class Applications {
     }
 
     /** WARs for a server with everything: the sample as it was built, the scenarios, and a wrong program. */
-    static Applications wars() {
+    public static Applications wars() {
         return new Applications(
                 scenarios("scenarios", "scenarios-ee.jar"),
-                Optional.of(new Deployment("sample-war", Installed.file("sample-war.war"), "api/ledger")),
+                Optional.of(new Deployment("sample-war", BuildOutputs.file("sample-war.war"), "api/ledger")),
                 Optional.of(scenarios("wrong", "scenarios-wrong.jar").refused()),
                 withFlyway());
     }
 
     /** The same with further WARs. */
-    Applications and(Deployment... wars) {
+    public Applications and(Deployment... wars) {
         further.addAll(List.of(wars));
         return this;
     }
@@ -83,48 +87,54 @@ final class Applications {
     }
 
     /** The scenarios and what needs more than every server has. */
-    static Deployment scenarios(String name, String further) {
+    public static Deployment scenarios(String name, String further) {
         return Deployment.of(
                 name,
                 scenariosWar(Libraries.ownAndRedisson())
-                        .addAsLibrary(Installed.file(further).toFile()),
+                        .addAsLibrary(BuildOutputs.file(further).toFile()),
                 SCENARIOS_READY);
     }
 
     /** Returns the scenarios with classes of the tests, and the classes that are nested in those. */
-    static Deployment scenariosWith(String name, Class<?>... classes) {
+    public static Deployment scenariosWith(String name, Class<?>... classes) {
         return Deployment.of(name, scenariosWar(Libraries.ownAndRedisson()).addClasses(classes), SCENARIOS_READY);
     }
 
-    /** The {@code web.xml} is the one that the guide prescribes beside Redisson. */
+    private static String webXmlOfTheGuide() {
+        try {
+            return Page.of("guide/redis.md").blocks("xml").stream()
+                    .filter(block -> block.contains("<web-app"))
+                    .findFirst()
+                    .orElseThrow();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
     private static WebArchive scenariosWar(Libraries libraries) {
-        String webXml = Page.of("guide/redis.md").blocks("xml").stream()
-                .filter(block -> block.contains("<web-app"))
-                .findFirst()
-                .orElseThrow();
         return TestArchives.war(libraries, SCENARIOS_SETTINGS)
-                .addAsLibrary(Installed.file("scenarios.jar").toFile())
-                .setWebXML(new StringAsset(webXml));
+                .addAsLibrary(BuildOutputs.file("scenarios.jar").toFile())
+                .setWebXML(new StringAsset(webXmlOfTheGuide()));
     }
 
     /** The scenarios with the older line of Redisson. */
-    static Deployment onRedisson3(String name) {
+    public static Deployment onRedisson3(String name) {
         return Deployment.of(
-                name, scenariosWar(Libraries.of(Installed.files("redisson3/target/libraries"))), SCENARIOS_READY);
+                name, scenariosWar(Libraries.of(BuildOutputs.files("redisson3/target/libraries"))), SCENARIOS_READY);
     }
 
     /** The scenarios alone, in a program that was built with its server. */
-    static Applications program() {
+    public static Applications program() {
         return new Applications(
                 new Deployment("", Path.of(""), SCENARIOS_READY), Optional.empty(), Optional.empty(), List.of());
     }
 
     /** The scenarios for a server on which they cannot run. */
-    static Deployment unsupported(String name) {
+    public static Deployment unsupported(String name) {
         return scenariosWith(name).refused();
     }
 
-    List<Deployment> all() {
+    public List<Deployment> all() {
         List<Deployment> all = new ArrayList<>();
         wrongProgram.ifPresent(all::add);
         sample.ifPresent(all::add);
@@ -134,32 +144,32 @@ final class Applications {
         return all;
     }
 
-    Deployment scenarios() {
+    public Deployment scenarios() {
         return scenarios;
     }
 
     /** Those that run Flyway at startup; none in a program. */
-    List<Deployment> migrating() {
+    public List<Deployment> migrating() {
         return migrating;
     }
 
-    Deployment sample() {
+    public Deployment sample() {
         return sample.orElseThrow();
     }
 
-    boolean hasSample() {
+    public boolean hasSample() {
         return sample.isPresent();
     }
 
-    Deployment wrongProgram() {
+    public Deployment wrongProgram() {
         return wrongProgram.orElseThrow();
     }
 
-    boolean hasWrongProgram() {
+    public boolean hasWrongProgram() {
         return wrongProgram.isPresent();
     }
 
-    boolean hasEnterpriseBeans() {
+    public boolean hasEnterpriseBeans() {
         return sample.isPresent();
     }
 }

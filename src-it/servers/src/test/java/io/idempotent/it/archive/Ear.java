@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.archive;
 
 import java.io.StringReader;
 import java.nio.file.Path;
@@ -8,9 +8,14 @@ import java.util.List;
 
 import jakarta.json.Json;
 
-import io.idempotent.it.matrix.module.OrderDesk;
-import io.idempotent.it.matrix.module.PaymentDesk;
-import io.idempotent.it.matrix.module.Payments;
+import io.idempotent.it.archive.module.OrderDesk;
+import io.idempotent.it.archive.module.PaymentDesk;
+import io.idempotent.it.archive.module.Payments;
+import io.idempotent.it.matrix.ServerSuite;
+import io.idempotent.it.server.BuildOutputs;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.DroppingServer;
+import io.idempotent.it.server.Http;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
@@ -22,7 +27,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Enterprise archives with one web module. */
-final class Ear {
+public final class Ear {
     private static final String SETTINGS = """
             idempotent.datasource=java:jboss/datasources/ExampleDS
             idempotent.http.allow-anonymous=true
@@ -36,7 +41,7 @@ final class Ear {
      * @param name of the archive and its web module
      * @param classes of the web module
      */
-    static Path write(String name, Class<?>... classes) {
+    public static Path write(String name, Class<?>... classes) {
         EnterpriseArchive ear = withLib(Libraries.ownAndRedisson(), SETTINGS)
                 .addAsModule(ShrinkWrap.create(WebArchive.class, name + ".war").addClasses(classes));
         return Deployment.of(name, ear, "").war();
@@ -50,18 +55,18 @@ final class Ear {
     }
 
     /** Returns an EAR with the library in its lib directory, and the resources of {@link Checkouts} in its WAR. */
-    static Deployment ofCheckouts(String name, String datasource) {
+    public static Deployment ofCheckouts(String name, String datasource) {
         WebArchive web = ShrinkWrap.create(WebArchive.class, name + ".war");
         for (String jar : List.of("scenarios.jar", "scenarios-ee.jar")) {
             TestArchives.addClasses(
-                    web, Installed.file(jar), ".*/(\\w*Checkout.*|Effect\\w+|Database|Scenarios)\\.class");
+                    web, BuildOutputs.file(jar), ".*/(\\w*Checkout.*|Effect\\w+|Database|Scenarios)\\.class");
         }
         return Deployment.of(
                 name, withLib(Libraries.own(), settingsWithoutRedis(datasource)).addAsModule(web), "api/effects/none");
     }
 
     /** One whose web module alone has the library, and whose EJB jar has idempotent beans. */
-    static Path writeWithoutLib(String name, JavaArchive ejbJar, Class<?>... classes) {
+    public static Path writeWithoutLib(String name, JavaArchive ejbJar, Class<?>... classes) {
         WebArchive web = ShrinkWrap.create(WebArchive.class, name + ".war")
                 .merge(TestArchives.war(Libraries.ownAndRedisson(), SETTINGS))
                 .addClasses(classes);
@@ -70,17 +75,17 @@ final class Ear {
     }
 
     /** A WAR with the {@link OrderDesk}, in which one of the library's two jars is that of release 1.2.0. */
-    static Deployment warWithReleased(String module) {
+    public static Deployment warWithReleased(String module) {
         Libraries others = Libraries.ofSample("(?!" + module + ")idempotent-.*").and(Libraries.redisson());
         WebArchive war = TestArchives.war(others, SETTINGS)
-                .addAsLibrary(
-                        Installed.program("releases/1.2.0/" + module + ".jar").toFile())
+                .addAsLibrary(BuildOutputs.program("releases/1.2.0/" + module + ".jar")
+                        .toFile())
                 .addClass(OrderDesk.class);
         return Deployment.of("older-" + module, war, "api/orders");
     }
 
     /** What the WAR of {@link #inDefaultLayout} contains. */
-    enum WebModule {
+    public enum WebModule {
         /** No jars, as under {@code skinnyWars}. */
         SKINNY,
         /** Its own copy of the library. */
@@ -88,7 +93,7 @@ final class Ear {
     }
 
     /** As maven-ear-plugin builds it: the jars in the root, and in each module's {@code Class-Path}. The EJB jar has the settings. */
-    static Deployment inDefaultLayout(String name, String datasource, WebModule kind, Class<?>... ofWar) {
+    public static Deployment inDefaultLayout(String name, String datasource, WebModule kind, Class<?>... ofWar) {
         Libraries libraries = Libraries.own();
         StringAsset manifest = new StringAsset("Manifest-Version: 1.0\nClass-Path: "
                 + String.join("\n  ", libraries.jars().keySet()) + '\n');
@@ -115,7 +120,7 @@ final class Ear {
     }
 
     /** Deploys that layout, and retries a request and a call of the EJB. */
-    static void assertDefaultLayoutDeduplicates(DroppingServer server, String datasource, Class<?>... ofWar) {
+    public static void assertDefaultLayoutDeduplicates(DroppingServer server, String datasource, Class<?>... ofWar) {
         Deployment skinny = inDefaultLayout("skinny", datasource, WebModule.SKINNY, ofWar);
         server.deploy(skinny);
         Http http = new Http(server.address(skinny));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.archive;
 
 import java.io.File;
 import java.io.IOException;
@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.Idempotent;
+import io.idempotent.it.server.BuildOutputs;
 import io.idempotent.testing.Jars;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.archive.TestArchives;
@@ -23,7 +24,7 @@ import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Compiles small programs against the APIs of Jakarta EE 11, as WildFly Preview has them. The build itself is on Jakarta EE 10. */
-final class Ee11Compiler {
+public final class Ee11Compiler {
     private static final Pattern TYPE = Pattern.compile("public (?:class|interface) (\\w+)");
 
     /** The APIs, and what Hibernate's annotation processor needs. */
@@ -33,9 +34,9 @@ final class Ee11Compiler {
     private Ee11Compiler() {}
 
     /** Returns the class files. Each source is one type of the package {@code shop}. */
-    static JavaArchive compile(List<String> options, String... sources) {
+    public static JavaArchive compile(List<String> options, String... sources) {
         try {
-            Path directory = Installed.newDirectory("compiled");
+            Path directory = BuildOutputs.newDirectory("compiled");
             List<String> arguments = new ArrayList<>(List.of(
                     Jdk.own().program("javac"),
                     "-J-XX:TieredStopAtLevel=1",
@@ -65,9 +66,9 @@ final class Ee11Compiler {
     private static String classPath() throws IOException {
         Path library = Jars.jarOf(Idempotent.class);
         try (Stream<Path> files =
-                Files.walk(Installed.file("wildfly-preview-" + Installed.version("wildfly") + "/modules"))) {
+                Files.walk(BuildOutputs.file("wildfly-preview-" + BuildOutputs.version("wildfly") + "/modules"))) {
             return Stream.concat(
-                            Stream.of(library, Installed.file("hibernate-processor.jar")),
+                            Stream.of(library, BuildOutputs.file("hibernate-processor.jar")),
                             files.filter(
                                     file -> NEEDED.matcher(file.getFileName().toString())
                                             .matches()))

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.archive;
 
 import java.nio.file.Path;
 
-import io.idempotent.it.matrix.shop.Ledger;
-import io.idempotent.it.matrix.shop.Shop;
+import io.idempotent.it.archive.shop.Ledger;
+import io.idempotent.it.archive.shop.Shop;
+import io.idempotent.it.server.Deployment;
 import io.idempotent.testing.Jars;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
@@ -16,7 +17,7 @@ import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
 /** A small WAR with the core jar, Flyway, and an empty database of its own in {@code java:app}. */
-final class ShopWar {
+public final class ShopWar {
     private static final String CLASSES = "WEB-INF/classes/";
     private static final String MIGRATIONS = "db/migration/";
 
@@ -45,7 +46,7 @@ final class ShopWar {
     private final String name;
     private final WebArchive war;
 
-    ShopWar(String name, String setting) {
+    public ShopWar(String name, String setting) {
         this.name = name;
         war = TestArchives.war(Libraries.core(), SETTINGS.formatted(Shop.DATASOURCE, setting));
         // WildFly shows an application its H2 only on request.
@@ -58,22 +59,22 @@ final class ShopWar {
         war.addAsLibrary(Jars.jarOf(Flyway.class).toFile());
     }
 
-    ShopWar withHttpModule() {
+    public ShopWar withHttpModule() {
         Libraries.own().addTo(war);
         return this;
     }
 
-    ShopWar onDatabase(String url) {
+    public ShopWar onDatabase(String url) {
         return file("WEB-INF/web.xml", WEB_XML.formatted(Shop.DATASOURCE, url));
     }
 
-    ShopWar with(Class<?>... classes) {
+    public ShopWar with(Class<?>... classes) {
         war.addClasses(classes);
         return this;
     }
 
     /** A class of the manual, compiled into a directory. */
-    ShopWar with(Path directory, String classFile) {
+    public ShopWar with(Path directory, String classFile) {
         war.addAsResource(directory.resolve(classFile).toFile(), classFile);
         return this;
     }
@@ -86,30 +87,30 @@ final class ShopWar {
         return this;
     }
 
-    ShopWar with(JavaArchive classes) {
+    public ShopWar with(JavaArchive classes) {
         war.merge(classes, CLASSES);
         return this;
     }
 
-    ShopWar jar(String jar, JavaArchive entries) {
+    public ShopWar jar(String jar, JavaArchive entries) {
         war.addAsLibrary(ShrinkWrap.create(JavaArchive.class, jar).merge(entries));
         return this;
     }
 
-    ShopWar migration(String script, String sql) {
+    public ShopWar migration(String script, String sql) {
         return resource(MIGRATIONS + script, sql);
     }
 
-    ShopWar resource(String path, String text) {
+    public ShopWar resource(String path, String text) {
         return file(CLASSES + path, text);
     }
 
-    ShopWar file(String path, String text) {
+    public ShopWar file(String path, String text) {
         war.add(new StringAsset(text), path);
         return this;
     }
 
-    Deployment write() {
+    public Deployment write() {
         return Deployment.of(name, war, "api/ledger");
     }
 }

@@ -7,8 +7,8 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.UUID;
 
-import io.idempotent.it.Desk;
 import io.idempotent.it.Installation;
+import io.idempotent.it.SampleClient;
 import io.idempotent.it.SharedInstallation;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,7 +44,7 @@ class ConsoleIT extends WithBrowser {
               }
             })()""";
 
-    private Desk desk;
+    private SampleClient desk;
     private URI address;
 
     @BeforeEach
@@ -175,6 +175,6 @@ class ConsoleIT extends WithBrowser {
 
     private int charge(String number) throws IOException {
         String body = "{\"number\":\"" + number + "\",\"amount\":49}";
-        return desk.trade(Desk.Method.GUARDED, "charges", number, body).statusCode();
+        return desk.trade(SampleClient.Method.GUARDED, "charges", number, body).statusCode();
     }
 }

@@ -39,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** How the transactions end that a container manages for its enterprise beans: as the documentation says, line by line. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
-class EnterpriseIT {
+class EjbTransactionsIT {
     private static final Duration SETTLING = Duration.ofSeconds(20);
     private static final Map<String, String> STATES =
             Map.of("P", "IN_PROGRESS", "S", "SUCCEEDED", "R", "RELEASED", "C", "RELEASED_BY_COMMIT", "", "none");
@@ -73,7 +73,7 @@ class EnterpriseIT {
                         new Cell(Shape.REQUIRED, true, Ending.COMMIT),
                         new Cell(Shape.REQUIRES_NEW, true, Ending.COMMIT),
                         new Cell(Shape.MANDATORY, true, Ending.COMMIT))
-                .flatMap(EnterpriseIT::withEachEnding);
+                .flatMap(EjbTransactionsIT::withEachEnding);
     }
 
     private static Stream<Cell> withEachEnding(Cell any) {

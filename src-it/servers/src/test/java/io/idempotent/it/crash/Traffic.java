@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import jakarta.json.Json;
 import jakarta.json.JsonReader;
 
-import io.idempotent.it.Desk;
+import io.idempotent.it.SampleClient;
 import io.idempotent.testing.Eventually;
 
 /** A payment provider that delivers each of its notifications several times, and each delivery until it is acknowledged. */
@@ -176,7 +176,7 @@ final class Traffic implements AutoCloseable {
         return HttpRequest.newBuilder(node.address().resolve(plan.path()))
                 .timeout(RESPONSE_TIMEOUT)
                 .header("Content-Type", "application/json")
-                .header("X-Signature", Desk.signature(plan.channel(), body))
+                .header("X-Signature", SampleClient.signature(plan.channel(), body))
                 .POST(BodyPublishers.ofString(body))
                 .build();
     }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix.lending;
+package io.idempotent.it.datasources;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -8,7 +8,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 
-/** The part of {@link Lending} that needs EJBs. */
+/** The part of {@code Lending} that needs EJBs. */
 @Path("fines")
 @Produces("text/plain")
 @ApplicationScoped

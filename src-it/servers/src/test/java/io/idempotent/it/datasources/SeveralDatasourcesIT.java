@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.datasources;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -19,11 +19,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-import io.idempotent.it.matrix.lending.Cashier;
-import io.idempotent.it.matrix.lending.Fines;
-import io.idempotent.it.matrix.lending.Lending;
+import io.idempotent.it.scenarios.lending.Lending;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.Http;
+import io.idempotent.it.server.PayaraMicroServer;
+import io.idempotent.it.server.Pool;
+import io.idempotent.it.server.QuarkusServer;
+import io.idempotent.it.server.ServerProcess;
+import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.BrokenCommits;
-import io.idempotent.testing.Crowd;
+import io.idempotent.testing.ConcurrentCalls;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.FaultProxy;
 import io.idempotent.testing.Jdk;
@@ -186,7 +191,7 @@ class SeveralDatasourcesIT {
     /** Sends one call from many threads at once, and returns the one result that they get. */
     private static String concurrentDuplicates(Http http, String path) throws Exception {
         Set<String> results = ConcurrentHashMap.newKeySet();
-        Crowd.once(6, LIMIT, thread -> {
+        ConcurrentCalls.once(6, LIMIT, thread -> {
             HttpResponse<byte[]> response = http.keyed(path, path, path);
             assertThat(response.statusCode()).as(Http.text(response)).isIn(200, 409);
             if (response.statusCode() == 200) {

@@ -7,8 +7,8 @@ import java.util.List;
 
 import jakarta.json.JsonString;
 
-import io.idempotent.it.Desk.Method;
 import io.idempotent.it.Installation;
+import io.idempotent.it.SampleClient.Method;
 import io.idempotent.it.SharedInstallation;
 import io.idempotent.it.browser.WithBrowser;
 import org.junit.jupiter.api.AfterEach;
@@ -24,14 +24,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(SharedInstallation.class)
 @ResourceLock(SharedInstallation.NAME)
 @Tag("slow")
-class StageIT extends WithBrowser {
+class DemoPageIT extends WithBrowser {
     private static final Plan PLAN = new Plan("page", ARE_PICTURES_WANTED ? 200 : 20, 5);
 
-    private Stage stage;
+    private DemoPage stage;
 
     @BeforeEach
     void open(Installation installation) {
-        stage = new Stage(PLAN);
+        stage = new DemoPage(PLAN);
         browser.open(stage.address(), "document.querySelector('#phase').textContent.includes('starting')");
         stage.open(installation);
     }

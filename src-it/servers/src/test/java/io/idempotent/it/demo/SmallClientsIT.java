@@ -2,9 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.demo;
 
-import io.idempotent.it.Desk;
-import io.idempotent.it.Desk.Method;
 import io.idempotent.it.Installation;
+import io.idempotent.it.SampleClient;
+import io.idempotent.it.SampleClient.Method;
 import io.idempotent.it.SharedInstallation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ class SmallClientsIT {
 
     @Test
     void oneToken_ordersOnce(Installation installation) throws Exception {
-        Desk desk = installation.desk();
+        SampleClient desk = installation.desk();
         new Clients(desk, Method.GUARDED, ORDERS).clickTooOften();
         new Clients(desk, Method.UNGUARDED, ORDERS).clickTooOften();
 
@@ -33,7 +33,7 @@ class SmallClientsIT {
 
     @Test
     void oneKey_transfersOnce(Installation installation) throws Exception {
-        Desk desk = installation.desk();
+        SampleClient desk = installation.desk();
         new Clients(desk, Method.GUARDED, TRANSFERS).retryWithoutResponses();
         new Clients(desk, Method.UNGUARDED, TRANSFERS).retryWithoutResponses();
 
@@ -43,7 +43,7 @@ class SmallClientsIT {
 
     @Test
     void rejectedTransfer_isReplayed(Installation installation) throws Exception {
-        Desk desk = installation.desk();
+        SampleClient desk = installation.desk();
         String body = "{\"number\":\"too-high\",\"amount\":10001}";
         var first = desk.trade(Method.GUARDED, "transfers", "too-high", body);
         var second = desk.trade(Method.GUARDED, "transfers", "too-high", body);

@@ -2,9 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.demo;
 
-import io.idempotent.it.Desk;
-import io.idempotent.it.Desk.Method;
 import io.idempotent.it.Installation;
+import io.idempotent.it.SampleClient;
+import io.idempotent.it.SampleClient.Method;
 import io.idempotent.it.SharedInstallation;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SmallDemoIT {
     private static final Plan PLAN = new Plan("small-demo", 20, 5);
 
-    private Desk desk;
+    private SampleClient desk;
 
     @BeforeEach
     void makeTrouble(Installation installation) {

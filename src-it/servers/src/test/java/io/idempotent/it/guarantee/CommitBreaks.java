@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.guarantee;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +14,8 @@ import io.idempotent.it.scenarios.callers.Route;
 import io.idempotent.it.scenarios.callers.Route.Call;
 import io.idempotent.it.scenarios.callers.Route.Caller;
 import io.idempotent.it.scenarios.callers.Route.Writes;
+import io.idempotent.it.server.Http;
+import io.idempotent.it.server.Pool;
 import io.idempotent.testing.BrokenCommits;
 import io.idempotent.testing.BrokenCommits.Loss;
 import io.idempotent.testing.Eventually;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.guarantee;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -19,11 +19,15 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 import io.idempotent.it.Covering;
-import io.idempotent.it.guarantee.GeneratedShop;
-import io.idempotent.it.matrix.Histories.Mappers;
-import io.idempotent.it.matrix.module.WithoutServices;
+import io.idempotent.it.archive.Applications;
+import io.idempotent.it.archive.module.WithoutServices;
+import io.idempotent.it.guarantee.Histories.Mappers;
 import io.idempotent.it.scenarios.callers.Rollback;
 import io.idempotent.it.scenarios.callers.Route;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.Http;
+import io.idempotent.it.server.Pool;
+import io.idempotent.it.server.ServerProcess;
 import io.idempotent.testing.Jars;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.TestDatabase;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.guarantee;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,17 +8,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.idempotent.it.guarantee.CombinationResource;
-import io.idempotent.it.guarantee.GeneratedShop;
 import io.idempotent.it.hidden.Wire;
 import io.idempotent.it.scenarios.callers.Route;
+import io.idempotent.it.server.BuildOutputs;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.Pool;
+import io.idempotent.it.server.ServerProcess;
 import io.idempotent.testing.Jars;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Release;
 import io.idempotent.testing.Resp;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
-import io.idempotent.testing.guarantee.Oracle;
+import io.idempotent.testing.guarantee.GuaranteeCheck;
 import io.smallrye.mutiny.Uni;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
@@ -110,7 +112,7 @@ final class GuaranteeWar {
         text(CLASSES + "META-INF/persistence.xml", UNIT.formatted(datasource, dialect));
         text("WEB-INF/ejb-jar.xml", EJBS);
         settings.put("idempotent.http.allow-anonymous", "true");
-        Path classes = Installed.program("scenarios/target/classes");
+        Path classes = BuildOutputs.program("scenarios/target/classes");
         return with(classes, ".*/scenarios/(callers/(?!mappers/).*|(Database|Scenarios).class)")
                 .with(classes, ".*/callers/mappers/(" + mappers.classNames() + ").class");
     }
@@ -121,8 +123,8 @@ final class GuaranteeWar {
                 List.of(Uni.class, Assertions.class, AssertionFailedError.class, JUnitException.class)) {
             war.addAsLibrary(Jars.jarOf(library).toFile());
         }
-        war.addClasses(Resp.class, Oracle.class, Wire.class, CombinationResource.class);
-        Path classes = Installed.newDirectory("wars");
+        war.addClasses(Resp.class, GuaranteeCheck.class, Wire.class, CombinationResource.class);
+        Path classes = BuildOutputs.newDirectory("wars");
         return with(shop.write(classes, datasource, redis))
                 .with(classes, ".*")
                 .with(Jars.jarOf(Wire.class), ".*/guarantee/.*");

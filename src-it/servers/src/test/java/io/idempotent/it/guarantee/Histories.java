@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.guarantee;
 
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
@@ -20,6 +20,7 @@ import io.idempotent.it.scenarios.callers.Rollback;
 import io.idempotent.it.scenarios.callers.Rollback.Ending;
 import io.idempotent.it.scenarios.callers.Rollback.Endpoint;
 import io.idempotent.it.scenarios.callers.Rollback.History;
+import io.idempotent.it.server.Http;
 
 /**
  * Checks {@link Rollback}s after what earlier requests have left in the server. The first delivery must get the status

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.guarantee;
 
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -19,12 +19,13 @@ import java.util.UUID;
 import io.idempotent.it.scenarios.callers.Route;
 import io.idempotent.it.scenarios.callers.Route.Caller;
 import io.idempotent.it.scenarios.callers.Route.Fault;
+import io.idempotent.it.server.Http;
 import io.idempotent.testing.Eventually;
-import io.idempotent.testing.guarantee.Oracle;
-import io.idempotent.testing.guarantee.Oracle.Reply;
+import io.idempotent.testing.guarantee.GuaranteeCheck;
+import io.idempotent.testing.guarantee.GuaranteeCheck.Reply;
 
 /** An event on one {@link Route}. Its first deliveries have one fault each, and the later ones have none. */
-final class RoutedEvent implements Oracle.Subject {
+final class RoutedEvent implements GuaranteeCheck.Subject {
     private static final Duration MOST_BUSY = Duration.ofSeconds(30);
 
     private final Http http;
@@ -57,7 +58,7 @@ final class RoutedEvent implements Oracle.Subject {
         if (branches.isPresent()) {
             XaBranches.faultsOf(route).forEach(this::stage);
         }
-        Oracle.check(this).ifPresent(breach -> breaches.add(breach + " after " + lastReport));
+        GuaranteeCheck.check(this).ifPresent(breach -> breaches.add(breach + " after " + lastReport));
         if (!faults.isEmpty()) {
             breaches.add("never staged " + faults);
         }

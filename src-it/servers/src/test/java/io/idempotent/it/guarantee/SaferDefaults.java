@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.guarantee;
 
 import java.util.List;
 import java.util.Map;
@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 
+import io.idempotent.it.server.Http;
 import org.assertj.core.api.SoftAssertions;
 
 /** Checks what {@code idempotent.defaults=1.1} needs from a server: its transactions, its EJBs and its threads. */

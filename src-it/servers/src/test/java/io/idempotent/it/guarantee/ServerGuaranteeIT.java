@@ -1,14 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.guarantee;
 
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-import io.idempotent.it.matrix.Histories.Mappers;
+import io.idempotent.it.guarantee.Histories.Mappers;
 import io.idempotent.it.scenarios.callers.Route;
+import io.idempotent.it.server.GlassFishServer;
+import io.idempotent.it.server.HelidonServer;
+import io.idempotent.it.server.OpenLibertyServer;
+import io.idempotent.it.server.PayaraMicroServer;
+import io.idempotent.it.server.Pool;
+import io.idempotent.it.server.QuarkusServer;
+import io.idempotent.it.server.ServerProcess;
+import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.Jars;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
@@ -19,12 +27,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-import static io.idempotent.it.matrix.ServerLimit.JDBC_BELOW_EJB;
-import static io.idempotent.it.matrix.ServerLimit.LOSES_COMMITS;
-import static io.idempotent.it.matrix.ServerLimit.NO_EJBS;
-import static io.idempotent.it.matrix.ServerLimit.NO_EJB_AFTER_XA;
-import static io.idempotent.it.matrix.ServerLimit.NO_JPA;
-import static io.idempotent.it.matrix.ServerLimit.OBSERVER_JOINS_ENDED_TRANSACTION;
+import static io.idempotent.it.guarantee.ServerLimit.JDBC_BELOW_EJB;
+import static io.idempotent.it.guarantee.ServerLimit.LOSES_COMMITS;
+import static io.idempotent.it.guarantee.ServerLimit.NO_EJBS;
+import static io.idempotent.it.guarantee.ServerLimit.NO_EJB_AFTER_XA;
+import static io.idempotent.it.guarantee.ServerLimit.NO_JPA;
+import static io.idempotent.it.guarantee.ServerLimit.OBSERVER_JOINS_ENDED_TRANSACTION;
 import static io.idempotent.testing.TestDatabase.MARIADB;
 import static io.idempotent.testing.TestDatabase.POSTGRESQL;
 import static org.assertj.core.api.Assertions.assertThat;

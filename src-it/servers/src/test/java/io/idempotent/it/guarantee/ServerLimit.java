@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.guarantee;
 
 import io.idempotent.it.scenarios.callers.Route;
 import io.idempotent.it.scenarios.callers.Route.Call;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.guarantee;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import io.idempotent.it.scenarios.callers.Route;
 import io.idempotent.it.scenarios.callers.Route.Fault;
 import io.idempotent.it.scenarios.callers.Route.Writes;
+import io.idempotent.it.server.Pool;
 import io.idempotent.testing.TestDatabase;
 
 /**

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix.jobs;
+package io.idempotent.it.jobs;
 
 import java.util.Date;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,6 +27,7 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 
 import io.idempotent.Idempotent;
+import io.idempotent.it.scenarios.ticks.TickLog;
 
 /** The EJB timers of {@code JobOutagesIT}. Each timer's info names its job. */
 @Singleton

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.jobs;
 
 import java.net.http.HttpResponse;
 import java.sql.Connection;
@@ -19,14 +19,25 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-import io.idempotent.it.matrix.shop.HeldConsumer;
-import io.idempotent.it.matrix.shop.HeldObserver;
-import io.idempotent.it.matrix.shop.HeldTimer;
-import io.idempotent.it.matrix.shop.IntervalTimer;
-import io.idempotent.it.matrix.shop.KeyedTimers;
-import io.idempotent.it.matrix.shop.MigratingSingleton;
+import io.idempotent.it.archive.Applications;
+import io.idempotent.it.archive.ShopWar;
+import io.idempotent.it.archive.shop.HeldConsumer;
+import io.idempotent.it.archive.shop.HeldObserver;
+import io.idempotent.it.archive.shop.HeldTimer;
+import io.idempotent.it.archive.shop.IntervalTimer;
+import io.idempotent.it.archive.shop.KeyedTimers;
+import io.idempotent.it.archive.shop.MigratingSingleton;
 import io.idempotent.it.scenarios.Database;
 import io.idempotent.it.scenarios.ShutdownResource;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.DroppingServer;
+import io.idempotent.it.server.H2Server;
+import io.idempotent.it.server.Http;
+import io.idempotent.it.server.PayaraAutodeployServer;
+import io.idempotent.it.server.QuarkusServer;
+import io.idempotent.it.server.ServerProcess;
+import io.idempotent.it.server.WildFlyServer;
+import io.idempotent.it.shutdown.HeldRequests;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;

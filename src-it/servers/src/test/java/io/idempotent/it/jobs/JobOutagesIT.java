@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.jobs;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,9 +20,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.idempotent.it.matrix.jobs.EjbJobs;
-import io.idempotent.it.matrix.jobs.TickLog;
-import io.idempotent.it.matrix.shop.Shop;
+import io.idempotent.it.archive.shop.Shop;
+import io.idempotent.it.scenarios.ticks.TickLog;
+import io.idempotent.it.server.BuildOutputs;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.OpenLibertyServer;
+import io.idempotent.it.server.PayaraMicroServer;
+import io.idempotent.it.server.Pool;
+import io.idempotent.it.server.QuarkusServer;
+import io.idempotent.it.server.ServerProcess;
+import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.FaultProxy;
 import io.idempotent.testing.Jdk;
@@ -35,7 +42,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import static io.idempotent.it.matrix.jobs.TickLog.GAP;
+import static io.idempotent.it.scenarios.ticks.TickLog.GAP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -116,7 +123,7 @@ class JobOutagesIT {
 
     @Test
     void payaraWithTheManualsProperty_keepsTheTimerOfAFailingJob() throws Exception {
-        assertThat(Installed.program("../docs/how-to/scheduled-jobs.md"))
+        assertThat(BuildOutputs.program("../docs/how-to/scheduled-jobs.md"))
                 .content()
                 .contains(RESCHEDULE);
         deploy(new PayaraMicroServer("Payara failing job", "payara-micro", Jdk.from(17), RESCHEDULE), Map.of(), "one");

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.jobs;
 
 import java.util.List;
 import java.util.Map;
 
+import io.idempotent.it.archive.Applications;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.PayaraMicroServer;
+import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.Tag;

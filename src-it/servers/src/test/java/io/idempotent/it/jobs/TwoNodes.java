@@ -1,28 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.jobs;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.Http;
+import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.testing.Eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Two deployments whose timers go off each second, and which share the database and Redis. */
-final class TwoNodes {
+public final class TwoNodes {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final Http first;
     private final Http second;
 
-    TwoNodes(ServerUnderTest server, Deployment one, Deployment two) {
+    public TwoNodes(ServerUnderTest server, Deployment one, Deployment two) {
         first = new Http(server.address(one));
         second = new Http(server.address(two));
     }
 
-    void playTimers() {
+    public void playTimers() {
         onlyOneRuns();
         List.of(first, second).forEach(node -> node.openGate("job"));
         assertThat(Eventually.becomesTrue(LIMIT, () -> runs(first, "done") + runs(second, "done") >= 5))

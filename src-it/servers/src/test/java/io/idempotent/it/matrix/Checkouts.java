@@ -8,7 +8,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
+import io.idempotent.it.archive.Ear;
 import io.idempotent.it.scenarios.Checkout.Scenario;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.DroppingServer;
+import io.idempotent.it.server.Http;
 import io.idempotent.testing.Eventually;
 import org.assertj.core.api.SoftAssertions;
 

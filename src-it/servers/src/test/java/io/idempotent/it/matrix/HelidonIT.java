@@ -6,6 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
+import io.idempotent.it.archive.Applications;
+import io.idempotent.it.server.BuildOutputs;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.HelidonServer;
 import io.idempotent.testing.Jdk;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -48,7 +52,7 @@ class HelidonIT extends ServerSuite {
     @DisplayName("wrong program refused")
     @Override
     void wrongProgram() {
-        assertNotStarted(Map.of(), "IDEMPOTENT-110", Installed.file("scenarios-wrong.jar"));
+        assertNotStarted(Map.of(), "IDEMPOTENT-110", BuildOutputs.file("scenarios-wrong.jar"));
     }
 
     private static void assertNotStarted(Map<String, String> environment, String message, Path... further) {

@@ -4,7 +4,11 @@ package io.idempotent.it.matrix;
 
 import java.util.List;
 
-import io.idempotent.it.matrix.shop.Shop;
+import io.idempotent.it.archive.Ee11Compiler;
+import io.idempotent.it.archive.ShopWar;
+import io.idempotent.it.archive.shop.Shop;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.Http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -5,6 +5,7 @@ package io.idempotent.it.matrix;
 import java.util.List;
 import java.util.regex.Pattern;
 
+import io.idempotent.it.server.ServerProcess;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
 
@@ -15,12 +16,12 @@ import io.idempotent.testing.RedisProcess;
  * @param threads of it and of Redisson
  * @param clients that Redis has
  */
-record Remains(long loaders, long threads, long clients) {
+record LeakReport(long loaders, long threads, long clients) {
     private static final Pattern LOADED = Pattern.compile("io\\.idempotent\\.internal\\.cdi\\.IdempotencyRuntime/0x");
     private static final Pattern CLIENT = Pattern.compile("^id=", Pattern.MULTILINE);
     private static final Pattern THREAD = Pattern.compile("^\"[^\"]*(redisson|idempotent)", Pattern.MULTILINE);
 
-    static Remains of(ServerProcess server, RedisProcess redis) {
+    static LeakReport of(ServerProcess server, RedisProcess redis) {
         List<ProcessHandle> virtualMachines = server.processes().stream()
                 .filter(process -> process.info().command().orElse("").endsWith("/java"))
                 .toList();
@@ -30,13 +31,13 @@ record Remains(long loaders, long threads, long clients) {
         long pid = virtualMachines.get(0).pid();
         Jdk jdk = server.jdk();
         jdk.jcmd(pid, "GC.run");
-        return new Remains(
+        return new LeakReport(
                 count(LOADED, jdk.jcmd(pid, "VM.class_hierarchy")),
                 count(THREAD, jdk.jcmd(pid, "Thread.print")),
                 count(CLIENT, redis.command("CLIENT", "LIST").get(0)));
     }
 
-    boolean isNoMoreThan(Remains other) {
+    boolean isNoMoreThan(LeakReport other) {
         return loaders <= other.loaders && threads <= other.threads && clients <= other.clients;
     }
 

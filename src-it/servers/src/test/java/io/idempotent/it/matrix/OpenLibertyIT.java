@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix;
 
+import io.idempotent.it.archive.Applications;
+import io.idempotent.it.server.OpenLibertyServer;
 import io.idempotent.testing.Jdk;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;

@@ -16,6 +16,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import io.idempotent.it.archive.Applications;
+import io.idempotent.it.server.Http;
+import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.testing.Dashboards;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Jdk;

@@ -6,6 +6,10 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 
+import io.idempotent.it.archive.Applications;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.DroppingServer;
+import io.idempotent.it.server.Http;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.DisplayName;
@@ -38,7 +42,7 @@ abstract class RedeploySuite extends ServerSuite {
     void redeploy() {
         Deployment again = Applications.scenarios("again", "scenarios-ee.jar");
         cycle(again);
-        Remains before = Remains.of(server, redis());
+        LeakReport before = LeakReport.of(server, redis());
         assertThat(before.loaders()).as("the applications that stay are seen").isPositive();
         for (int i = 0; i < TIMES; i++) {
             cycle(again);
@@ -82,7 +86,7 @@ abstract class RedeploySuite extends ServerSuite {
         server.undeploy(deployment);
     }
 
-    private Remains remains() {
-        return Remains.of(server, redis());
+    private LeakReport remains() {
+        return LeakReport.of(server, redis());
     }
 }

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
+import io.idempotent.it.server.Http;
 import io.idempotent.testing.Eventually;
 import org.assertj.core.api.SoftAssertions;
 

@@ -6,6 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.idempotent.it.server.ServerUnderTest;
+
 /** How one server did. */
 final class Row {
     static final String PASSED = "passed";

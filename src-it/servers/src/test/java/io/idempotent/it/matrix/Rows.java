@@ -18,6 +18,8 @@ import jakarta.json.Json;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 
+import io.idempotent.it.server.ServerUnderTest;
+
 /** The report: a row for each server. */
 final class Rows {
     private final Map<ServerUnderTest.Description, Row> rows = new LinkedHashMap<>();

@@ -12,6 +12,8 @@ import java.util.Map;
 
 import jakarta.json.Json;
 
+import io.idempotent.it.server.Http;
+
 import static io.idempotent.it.matrix.ServerSuite.assertProblem;
 import static io.idempotent.it.matrix.ServerSuite.assertSameResponse;
 import static io.idempotent.it.matrix.ServerSuite.fresh;

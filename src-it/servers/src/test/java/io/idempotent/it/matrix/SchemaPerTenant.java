@@ -4,6 +4,8 @@ package io.idempotent.it.matrix;
 
 import java.net.http.HttpResponse;
 
+import io.idempotent.it.server.Http;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Two tenants of Hibernate use one key, and each leaves the pool's connections in its schema. */

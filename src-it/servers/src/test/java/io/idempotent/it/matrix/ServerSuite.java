@@ -17,12 +17,16 @@ import java.util.stream.IntStream;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 
-import io.idempotent.it.Desk;
 import io.idempotent.it.Payment;
+import io.idempotent.it.SampleClient;
+import io.idempotent.it.archive.Applications;
+import io.idempotent.it.archive.shop.Unused;
+import io.idempotent.it.archive.shop.UnusedInAJar;
 import io.idempotent.it.browser.Browser;
 import io.idempotent.it.browser.Console;
-import io.idempotent.it.matrix.shop.Unused;
-import io.idempotent.it.matrix.shop.UnusedInAJar;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.Http;
+import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
@@ -46,7 +50,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @ExtendWith(MatrixReport.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-abstract class ServerSuite implements Reported {
+public abstract class ServerSuite implements Reported {
     private static final String WITHOUT_REDIS = "without-redis";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration LONGER_THAN_ITS_LEASE = Duration.ofSeconds(10);
@@ -587,23 +591,23 @@ abstract class ServerSuite implements Reported {
     @DisplayName("the sample, unchanged")
     void sample() throws Exception {
         assumeTrue(applications.hasSample(), "a WAR cannot be deployed there");
-        Desk desk = new Desk(server.address(applications.sample()));
+        SampleClient desk = new SampleClient(server.address(applications.sample()));
         Payment payment = Payment.fresh();
         List<String> answers = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
-            answers.add(
-                    desk.deliver(Desk.Method.GUARDED, "alipay", payment.json()).body());
+            answers.add(desk.deliver(SampleClient.Method.GUARDED, "alipay", payment.json())
+                    .body());
         }
 
         assertThat(answers).containsOnly("success");
         assertThat(desk.deliver(
-                                Desk.Method.GUARDED,
+                                SampleClient.Method.GUARDED,
                                 "alipay",
                                 payment.withAmount("1").json())
                         .statusCode())
                 .isEqualTo(422);
         assertThat(desk.deliver(
-                                Desk.Method.GUARDED,
+                                SampleClient.Method.GUARDED,
                                 "alipay",
                                 Payment.fresh().withAmount("\"9.90\"").json())
                         .body())
@@ -704,11 +708,11 @@ abstract class ServerSuite implements Reported {
         assertEffects(key, 1);
     }
 
-    private static void assertTradedOnce(Desk desk, String kind, String key) throws Exception {
+    private static void assertTradedOnce(SampleClient desk, String kind, String key) throws Exception {
         String number = fresh();
         String body = "{\"number\":\"" + number + "\",\"amount\":10}";
-        HttpResponse<String> first = desk.trade(Desk.Method.GUARDED, kind, key, body);
-        HttpResponse<String> second = desk.trade(Desk.Method.GUARDED, kind, key, body);
+        HttpResponse<String> first = desk.trade(SampleClient.Method.GUARDED, kind, key, body);
+        HttpResponse<String> second = desk.trade(SampleClient.Method.GUARDED, kind, key, body);
 
         assertThat(first.statusCode()).isIn(200, 201);
         assertThat(second.statusCode()).isEqualTo(first.statusCode());
@@ -716,8 +720,8 @@ abstract class ServerSuite implements Reported {
         assertThat(booked(desk, number)).isEqualTo(1);
     }
 
-    private static long booked(Desk desk, String notifyId) {
-        return desk.ledger(Desk.Method.GUARDED).stream()
+    private static long booked(SampleClient desk, String notifyId) {
+        return desk.ledger(SampleClient.Method.GUARDED).stream()
                 .filter(entry -> entry.getString("notifyId").equals(notifyId))
                 .count();
     }
@@ -734,7 +738,7 @@ abstract class ServerSuite implements Reported {
         assertThat(http().effects(key)).as("effects").isEqualTo(expected);
     }
 
-    static void assertSameResponse(HttpResponse<byte[]> first, HttpResponse<byte[]> second, int status) {
+    public static void assertSameResponse(HttpResponse<byte[]> first, HttpResponse<byte[]> second, int status) {
         assertThat(first.statusCode()).as(Http.text(first)).isEqualTo(status);
         assertThat(second.statusCode()).as(Http.text(second)).isEqualTo(status);
         assertThat(second.body()).as(Http.text(second)).isEqualTo(first.body());
@@ -756,7 +760,7 @@ abstract class ServerSuite implements Reported {
         return calls.stream().map(CompletableFuture::join).toList();
     }
 
-    static String fresh() {
+    public static String fresh() {
         return UUID.randomUUID().toString();
     }
 }

@@ -6,6 +6,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
+import io.idempotent.it.archive.Applications;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.Http;
+import io.idempotent.it.server.ServerUnderTest;
+import io.idempotent.it.server.TomEeServer;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Jdk;
 import org.junit.jupiter.api.AfterAll;

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.idempotent.it.server.Http;
 import io.idempotent.testing.Eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -6,7 +6,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-import io.idempotent.it.matrix.shop.Shop;
+import io.idempotent.it.archive.Ear;
+import io.idempotent.it.archive.Ee11Compiler;
+import io.idempotent.it.archive.ShopWar;
+import io.idempotent.it.archive.shop.Shop;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.Http;
+import io.idempotent.it.server.ServerUnderTest;
+import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.Jdk;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

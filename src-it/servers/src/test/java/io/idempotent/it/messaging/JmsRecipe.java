@@ -1,21 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.messaging;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-import io.idempotent.it.matrix.shop.MigratingSingleton;
-import io.idempotent.it.matrix.shop.Shop;
-import io.idempotent.it.matrix.shop.Transfers;
+import io.idempotent.it.archive.ShopWar;
+import io.idempotent.it.archive.shop.MigratingSingleton;
+import io.idempotent.it.archive.shop.Shop;
+import io.idempotent.it.archive.shop.Transfers;
+import io.idempotent.it.server.DatabaseOutage;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.DroppingServer;
+import io.idempotent.it.server.H2Server;
+import io.idempotent.it.server.Http;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs the JMS listener of the manual on WildFly, with the broker's defaults, through an outage of the database. */
-final class JmsRecipe {
+public final class JmsRecipe {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int TRANSFERS = 3;
 
@@ -58,7 +64,7 @@ final class JmsRecipe {
 
     private JmsRecipe() {}
 
-    static void assertSurvivesAnOutage(DroppingServer server, int deliveryLimit, Path folder) throws Exception {
+    public static void assertSurvivesAnOutage(DroppingServer server, int deliveryLimit, Path folder) throws Exception {
         H2Server database = H2Server.start("transfers");
         try (DatabaseOutage outage = new DatabaseOutage(database)) {
             Deployment war = war(outage.url(), folder);

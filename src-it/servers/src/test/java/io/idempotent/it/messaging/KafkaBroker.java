@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.messaging;
 
 import java.io.File;
 import java.io.IOException;
@@ -13,6 +13,7 @@ import java.util.Map;
 
 import io.idempotent.it.ChildProcess;
 import io.idempotent.it.EmptyDirectory;
+import io.idempotent.it.server.BuildOutputs;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Loopback;
@@ -57,7 +58,7 @@ final class KafkaBroker implements AutoCloseable {
     }
 
     static KafkaBroker start() throws IOException {
-        Path directory = EmptyDirectory.at(Installed.directory("run").resolve("kafka"));
+        Path directory = EmptyDirectory.at(BuildOutputs.directory("run").resolve("kafka"));
         String address = Loopback.HOST + ":" + Loopback.freePort();
         Files.writeString(
                 directory.resolve("server.properties"),
@@ -93,7 +94,7 @@ final class KafkaBroker implements AutoCloseable {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-cp",
-                Installed.program("kafka/target/libraries") + File.separator + "*");
+                BuildOutputs.program("kafka/target/libraries") + File.separator + "*");
         program.command().addAll(List.of(arguments));
         return ChildProcess.start(program.directory(log.getParent().toFile()), log);
     }

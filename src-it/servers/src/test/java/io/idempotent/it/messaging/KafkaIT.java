@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.messaging;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -10,6 +10,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.idempotent.it.archive.Applications;
+import io.idempotent.it.server.DatabaseOutage;
+import io.idempotent.it.server.H2Server;
+import io.idempotent.it.server.Http;
+import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Page;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.replay;
 
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -8,11 +8,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+import io.idempotent.it.archive.Applications;
 import io.idempotent.it.hidden.Disturbances;
 import io.idempotent.it.hidden.HiddenFieldCases;
 import io.idempotent.it.hidden.Hiders;
 import io.idempotent.it.hidden.Hirings;
 import io.idempotent.it.hidden.SalaryView;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.Http;
+import io.idempotent.it.server.PayaraMicroServer;
+import io.idempotent.it.server.QuarkusServer;
+import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Soak;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.replay;
 
 import java.io.IOException;
 import java.util.HashMap;
@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 
+import io.idempotent.it.archive.Applications;
 import io.idempotent.it.hidden.Disturbances;
 import io.idempotent.it.hidden.HiddenFieldCases;
 import io.idempotent.it.hidden.Hiders;
@@ -20,6 +21,12 @@ import io.idempotent.it.ordinary.OrdinaryCases.Sent;
 import io.idempotent.it.ordinary.OrdinaryFilters;
 import io.idempotent.it.ordinary.Purchases;
 import io.idempotent.it.ordinary.ResponseKind;
+import io.idempotent.it.server.BuildOutputs;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.Http;
+import io.idempotent.it.server.PayaraMicroServer;
+import io.idempotent.it.server.QuarkusServer;
+import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Soak;
@@ -71,7 +78,7 @@ class OrdinaryRetriesIT {
             environment.put(
                     "QUARKUS_DATASOURCE_JDBC_URL",
                     "jdbc:h2:"
-                            + Installed.newDirectory("retries")
+                            + BuildOutputs.newDirectory("retries")
                                     .resolve(UUID.randomUUID().toString()) + ";WRITE_DELAY=0");
             List<Sent> firsts;
             try (ServerUnderTest server = new QuarkusServer("Quarkus retries", Jdk.from(17), "jackson")) {

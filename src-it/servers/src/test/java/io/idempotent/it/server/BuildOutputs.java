@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.server;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,21 +11,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What the build has fetched and built for the servers' tests, and where they may write. */
-final class Installed {
-    private Installed() {}
+public final class BuildOutputs {
+    private BuildOutputs() {}
 
     /** A directory beside what was fetched. */
-    static Path directory(String name) {
+    public static Path directory(String name) {
         return servers().resolve(name);
     }
 
     /** A new directory in it, since the tests of two servers run side by side. */
-    static Path newDirectory(String name) throws IOException {
+    public static Path newDirectory(String name) throws IOException {
         return Files.createTempDirectory(Files.createDirectories(directory(name)), "");
     }
 
     /** A file that the build must have put there. */
-    static Path file(String name) {
+    public static Path file(String name) {
         Path file = servers().resolve(name);
         if (!Files.exists(file)) {
             throw new IllegalStateException("The build has not brought " + file);
@@ -34,7 +34,7 @@ final class Installed {
     }
 
     /** Part of a program that the build has made in a module beside this one. */
-    static Path program(String name) {
+    public static Path program(String name) {
         Path program = Path.of(property("programs")).toAbsolutePath().resolve(name);
         if (!Files.exists(program)) {
             throw new IllegalStateException("The build has not made " + program);
@@ -43,7 +43,7 @@ final class Installed {
     }
 
     /** What lies in a directory of such a program. */
-    static List<Path> files(String program) {
+    public static List<Path> files(String program) {
         try (Stream<Path> files = Files.list(program(program))) {
             return files.sorted().toList();
         } catch (IOException failed) {
@@ -62,7 +62,7 @@ final class Installed {
     }
 
     /** The version that the build names for one of its parts. */
-    static String version(String part) {
+    public static String version(String part) {
         return property("version." + part);
     }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.server;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,27 +10,27 @@ import java.util.Optional;
 import io.idempotent.testing.FaultProxy;
 
 /** Cuts all connections to an {@link H2Server}, from a chosen statement on. */
-final class DatabaseOutage implements AutoCloseable {
+public final class DatabaseOutage implements AutoCloseable {
     private final FaultProxy proxy;
     private final String url;
     private volatile Optional<String> trigger = Optional.empty();
     private volatile boolean isDown;
 
-    DatabaseOutage(H2Server database) {
+    public DatabaseOutage(H2Server database) {
         proxy = FaultProxy.before(database.url(), Link::new);
         url = proxy.url(database.url());
     }
 
-    String url() {
+    public String url() {
         return url;
     }
 
     /** The outage begins when a client sends this text. H2's protocol has two bytes for each character. */
-    void beginAt(String sql) {
+    public void beginAt(String sql) {
         trigger = Optional.of(new String(sql.getBytes(StandardCharsets.UTF_16BE), StandardCharsets.ISO_8859_1));
     }
 
-    void end() {
+    public void end() {
         trigger = Optional.empty();
         isDown = false;
     }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.server;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,11 +17,11 @@ import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
  * @param war its file, called after the name
  * @param readyPath what responds with 200 when it is ready; empty where it must not deploy
  */
-record Deployment(String name, Path war, String readyPath) {
+public record Deployment(String name, Path war, String readyPath) {
     /** Writes the archive into a new directory. */
-    static Deployment of(String name, Archive<?> archive, String readyPath) {
+    public static Deployment of(String name, Archive<?> archive, String readyPath) {
         try {
-            Path file = Installed.newDirectory("wars")
+            Path file = BuildOutputs.newDirectory("wars")
                     .resolve(name + (archive instanceof EnterpriseArchive ? ".ear" : ".war"));
             return new Deployment(name, TestArchives.write(archive, file), readyPath);
         } catch (IOException failed) {
@@ -29,7 +29,7 @@ record Deployment(String name, Path war, String readyPath) {
         }
     }
 
-    Deployment refused() {
+    public Deployment refused() {
         return new Deployment(name, war, "");
     }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.server;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +16,7 @@ import io.idempotent.testing.Jdk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A server that deploys what is dropped into a directory, and undeploys what is taken out of it. */
-abstract class DroppingServer extends ServerProcess {
+public abstract class DroppingServer extends ServerProcess {
     private static final Duration UNDEPLOY_LIMIT = Duration.ofMinutes(1);
 
     DroppingServer(String name, String version, Optional<Jdk> jdk) {
@@ -32,13 +32,13 @@ abstract class DroppingServer extends ServerProcess {
         }
     }
 
-    final void deploy(Deployment deployment) {
+    public final void deploy(Deployment deployment) {
         copyIn(deployment);
         awaitAnswer(deployment);
     }
 
     /** Deploys an archive that must fail with a message, and removes it. */
-    final void assertRejects(Path archive, String message) throws IOException {
+    public final void assertRejects(Path archive, String message) throws IOException {
         Deployment wrong = new Deployment(archive.getFileName().toString().replaceFirst("\\..*", ""), archive, "");
         copyIn(wrong);
         assertThat(Eventually.becomesTrue(
@@ -59,7 +59,7 @@ abstract class DroppingServer extends ServerProcess {
         }
     }
 
-    final void undeploy(Deployment deployment) {
+    public final void undeploy(Deployment deployment) {
         try {
             Files.delete(file(deployment));
         } catch (IOException failed) {

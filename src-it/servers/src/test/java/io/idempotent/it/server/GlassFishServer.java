@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.server;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +14,7 @@ import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Loopback;
 
 /** GlassFish with a domain of its own, whose default datasource is its own Derby, in the same process instead of on the network. */
-final class GlassFishServer extends DroppingServer {
+public final class GlassFishServer extends DroppingServer {
     private static final String HTTP_PORT = "8080";
     private static final String JMS_PORT = "7676";
     private static final List<String> OTHER_PORTS = List.of("8181", "4848", "3700", "3820", "3920", "8686");
@@ -41,8 +41,8 @@ final class GlassFishServer extends DroppingServer {
               <property name="password" value="test"/>
             </jdbc-connection-pool>""";
 
-    GlassFishServer(String name, Optional<Jdk> jdk) {
-        super(name, Installed.version("glassfish"), jdk);
+    public GlassFishServer(String name, Optional<Jdk> jdk) {
+        super(name, BuildOutputs.version("glassfish"), jdk);
     }
 
     @Override
@@ -51,21 +51,21 @@ final class GlassFishServer extends DroppingServer {
     }
 
     @Override
-    boolean hasJersey() {
+    public boolean hasJersey() {
         return true;
     }
 
     @Override
-    boolean closesConnectionsAtSigterm() {
+    public boolean closesConnectionsAtSigterm() {
         return true;
     }
 
     @Override
     ProcessBuilder program(List<Deployment> deployments) throws IOException {
-        Path home = Installed.file("glassfish7/glassfish");
+        Path home = BuildOutputs.file("glassfish7/glassfish");
         Files.createDirectories(domain().getParent());
-        Installed.copy(home.resolve("domains/domain1"), domain());
-        Files.copy(Installed.file("h2.jar"), domain().resolve("lib/h2.jar")); // for datasources of applications
+        BuildOutputs.copy(home.resolve("domains/domain1"), domain());
+        Files.copy(BuildOutputs.file("h2.jar"), domain().resolve("lib/h2.jar")); // for datasources of applications
         for (Path driver : drivers()) {
             Files.copy(driver, domain().resolve("lib").resolve(driver.getFileName()));
         }

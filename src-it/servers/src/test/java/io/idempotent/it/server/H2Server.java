@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.server;
 
 import java.time.Duration;
 
@@ -12,9 +12,9 @@ import io.idempotent.testing.Loopback;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** An empty database that nodes share. A process of its own, since only a system property keeps H2 on loopback. */
-record H2Server(ChildProcess process, String url) {
+public record H2Server(ChildProcess process, String url) {
 
-    static H2Server start(String name) {
+    public static H2Server start(String name) {
         int port = Loopback.freePort();
         ProcessBuilder program = new ProcessBuilder(
                 Jdk.own().program("java"),
@@ -28,7 +28,7 @@ record H2Server(ChildProcess process, String url) {
                 "-tcpPort",
                 String.valueOf(port),
                 "-ifNotExists");
-        ChildProcess process = ChildProcess.start(program, Installed.directory(name + "-h2.log"));
+        ChildProcess process = ChildProcess.start(program, BuildOutputs.directory(name + "-h2.log"));
         Eventually.becomesTrue(
                 Duration.ofMinutes(3),
                 () -> !process.isAlive() || !process.lastLines(1).isEmpty());

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.server;
 
 import java.io.File;
 import java.io.IOException;
@@ -19,19 +19,19 @@ import io.idempotent.it.ServerJvm;
 import io.idempotent.testing.Jdk;
 
 /** The scenarios in a Helidon application, which is a class path. */
-final class HelidonServer extends ServerProcess {
+public final class HelidonServer extends ServerProcess {
     private static final String LIBRARIES = "helidon/target/libraries";
     private static final Map<String, Path> JARS = new ConcurrentHashMap<>();
 
     private final List<Path> further;
 
-    HelidonServer(String name, Optional<Jdk> jdk, Path... further) {
-        super(name, Installed.versionIn(LIBRARIES, "helidon-microprofile-core-"), jdk);
+    public HelidonServer(String name, Optional<Jdk> jdk, Path... further) {
+        super(name, BuildOutputs.versionIn(LIBRARIES, "helidon-microprofile-core-"), jdk);
         this.further = List.of(further);
     }
 
     @Override
-    boolean hasJersey() {
+    public boolean hasJersey() {
         return true;
     }
 
@@ -51,8 +51,8 @@ final class HelidonServer extends ServerProcess {
     /** A class archive allows no directory on the class path, and needs the same jars in each process. */
     private static Path packed(String directory) {
         return JARS.computeIfAbsent(directory, name -> {
-            Path jar = Installed.directory("helidon-" + name + ".jar");
-            String files = Installed.program("helidon/target/" + name).toString();
+            Path jar = BuildOutputs.directory("helidon-" + name + ".jar");
+            String files = BuildOutputs.program("helidon/target/" + name).toString();
             int status = ToolProvider.findFirst("jar")
                     .orElseThrow()
                     .run(System.out, System.err, "--create", "--file", jar.toString(), "-C", files, ".");
@@ -64,7 +64,7 @@ final class HelidonServer extends ServerProcess {
     }
 
     private String classPath() throws IOException {
-        try (Stream<Path> libraries = Files.list(Installed.program(LIBRARIES))) {
+        try (Stream<Path> libraries = Files.list(BuildOutputs.program(LIBRARIES))) {
             Stream<Path> own = Stream.of("classes", "index").map(HelidonServer::packed);
             return Stream.of(own, libraries.sorted(), further.stream())
                     .flatMap(jars -> jars)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.server;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -25,7 +25,7 @@ import java.util.zip.GZIPInputStream;
 import io.idempotent.testing.Eventually;
 
 /** The scenarios' HTTP interface, seen from outside. */
-final class Http {
+public final class Http {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     /**
@@ -38,24 +38,24 @@ final class Http {
 
     private final URI api;
 
-    Http(URI address) {
+    public Http(URI address) {
         this.api = address.resolve("api/");
     }
 
-    URI address(String path) {
+    public URI address(String path) {
         return api.resolve(path);
     }
 
-    HttpResponse<byte[]> call(String path) {
+    public HttpResponse<byte[]> call(String path) {
         return send(request(path).POST(BodyPublishers.noBody()));
     }
 
-    HttpResponse<byte[]> keyed(String path, String key, String body) {
+    public HttpResponse<byte[]> keyed(String path, String key, String body) {
         return send(keyedRequest(path, key, body));
     }
 
     /** A form whose body follows its headers after a pause. */
-    HttpResponse<byte[]> form(String path, String key, String fields, Duration pause) {
+    public HttpResponse<byte[]> form(String path, String key, String fields, Duration pause) {
         byte[] body = fields.getBytes(StandardCharsets.US_ASCII);
         Executor later = CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS);
         Flow.Publisher<ByteBuffer> late =
@@ -66,12 +66,12 @@ final class Http {
     }
 
     /** Without login. */
-    HttpResponse<byte[]> strange(String path, String key, String body) {
+    public HttpResponse<byte[]> strange(String path, String key, String body) {
         return send(keyedRequest(path, key, body).header("X-Stranger", "1"));
     }
 
     /** A webhook, whose sender has no login. */
-    HttpResponse<byte[]> delivery(String path, String id, String type, String body, String signature) {
+    public HttpResponse<byte[]> delivery(String path, String id, String type, String body, String signature) {
         return send(request(path)
                 .header("X-Stranger", "1")
                 .header("webhook-id", id)
@@ -81,37 +81,37 @@ final class Http {
     }
 
     /** Without a body. */
-    HttpResponse<byte[]> call(String path, Map<String, String> headers) {
+    public HttpResponse<byte[]> call(String path, Map<String, String> headers) {
         HttpRequest.Builder request = request(path).POST(BodyPublishers.noBody());
         headers.forEach(request::header);
         return send(request);
     }
 
     /** Through the application's own filters. */
-    HttpResponse<byte[]> ofCustomer(String customer, String path, String key, String body) {
+    public HttpResponse<byte[]> ofCustomer(String customer, String path, String key, String body) {
         return send(keyedRequest(path, key, body).header("X-Customer", customer));
     }
 
-    CompletableFuture<HttpResponse<byte[]>> callLater(String path, Map<String, String> headers) {
+    public CompletableFuture<HttpResponse<byte[]>> callLater(String path, Map<String, String> headers) {
         HttpRequest.Builder request = request(path).POST(BodyPublishers.noBody());
         headers.forEach(request::header);
         return client.get().sendAsync(request.build(), BodyHandlers.ofByteArray());
     }
 
-    CompletableFuture<HttpResponse<byte[]>> callLater(String path) {
+    public CompletableFuture<HttpResponse<byte[]>> callLater(String path) {
         return client.get()
                 .sendAsync(request(path).POST(BodyPublishers.noBody()).build(), BodyHandlers.ofByteArray());
     }
 
-    CompletableFuture<HttpResponse<byte[]>> keyedLater(String path, String key, String body) {
+    public CompletableFuture<HttpResponse<byte[]>> keyedLater(String path, String key, String body) {
         return client.get().sendAsync(keyedRequest(path, key, body).build(), BodyHandlers.ofByteArray());
     }
 
-    long effects(String key) {
+    public long effects(String key) {
         return Long.parseLong(get("effects/" + key));
     }
 
-    String get(String path) {
+    public String get(String path) {
         HttpResponse<byte[]> answer = send(request(path).GET());
         if (answer.statusCode() != 200) {
             throw new IllegalStateException(answer + ": " + text(answer));
@@ -120,12 +120,12 @@ final class Http {
     }
 
     /** Until an execution stands at the gate. */
-    void awaitGate(String key) {
+    public void awaitGate(String key) {
         awaitGate(key, new CompletableFuture<>());
     }
 
     /** Until the execution of a request stands at the gate; a response that comes before tells why it does not. */
-    void awaitGate(String key, CompletableFuture<HttpResponse<byte[]>> request) {
+    public void awaitGate(String key, CompletableFuture<HttpResponse<byte[]>> request) {
         boolean isReached =
                 Eventually.becomesTrue(LIMIT, () -> request.isDone() || Boolean.parseBoolean(get("gates/" + key)));
         if (request.isDone()) {
@@ -136,14 +136,14 @@ final class Http {
         }
     }
 
-    void openGate(String key) {
+    public void openGate(String key) {
         HttpResponse<byte[]> answer = send(request("gates/" + key).PUT(BodyPublishers.noBody()));
         if (answer.statusCode() / 100 != 2) {
             throw new IllegalStateException(answer + ": " + text(answer));
         }
     }
 
-    String token() {
+    public String token() {
         HttpResponse<byte[]> answer = call("idempotent/token");
         if (answer.statusCode() != 201) {
             throw new IllegalStateException(answer + ": " + text(answer));
@@ -151,12 +151,12 @@ final class Http {
         return text(answer).replaceFirst("(?s).*\"token\"\\s*:\\s*\"([^\"]*)\".*", "$1");
     }
 
-    static String text(HttpResponse<byte[]> answer) {
+    public static String text(HttpResponse<byte[]> answer) {
         return new String(answer.body(), StandardCharsets.UTF_8);
     }
 
     /** The text of a response that came with gzip. */
-    static String unpacked(HttpResponse<byte[]> answer) {
+    public static String unpacked(HttpResponse<byte[]> answer) {
         try (InputStream unpacked = new GZIPInputStream(new ByteArrayInputStream(answer.body()))) {
             return new String(unpacked.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException failed) {

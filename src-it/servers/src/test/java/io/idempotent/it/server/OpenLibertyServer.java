@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.server;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.it.ServerJvm;
-import io.idempotent.it.matrix.shop.MigratingListener;
+import io.idempotent.it.archive.shop.MigratingListener;
 import io.idempotent.testing.Jdk;
 
 /** Open Liberty with the web profile, MicroProfile Config, OpenAPI 4 and a default datasource, in a user directory of its own. */
-final class OpenLibertyServer extends DroppingServer {
+public final class OpenLibertyServer extends DroppingServer {
     private static final String SERVER_XML = """
             <server>
               <featureManager>
@@ -41,8 +41,8 @@ final class OpenLibertyServer extends DroppingServer {
     private final String elements;
 
     /** The elements are added to its {@code server.xml}. */
-    OpenLibertyServer(String name, Optional<Jdk> jdk, String... elements) {
-        super(name, Installed.version("openliberty"), jdk);
+    public OpenLibertyServer(String name, Optional<Jdk> jdk, String... elements) {
+        super(name, BuildOutputs.version("openliberty"), jdk);
         this.elements = String.join("\n", elements);
     }
 
@@ -52,7 +52,7 @@ final class OpenLibertyServer extends DroppingServer {
         Files.writeString(server().resolve("server.xml"), SERVER_XML.formatted(port(), libraries(), elements));
         dropAll(deployments);
         ProcessBuilder program =
-                new ProcessBuilder(Installed.file("wlp/bin/server").toString(), "run", "matrix");
+                new ProcessBuilder(BuildOutputs.file("wlp/bin/server").toString(), "run", "matrix");
         program.environment().put("WLP_USER_DIR", directory().resolve("usr").toString());
         program.environment().put(MigratingListener.RUNS_LATE, "true");
         // The server's caches hold softly what is undeployed, for minutes where memory is plenty.
@@ -71,7 +71,7 @@ final class OpenLibertyServer extends DroppingServer {
     }
 
     private String libraries() {
-        return Stream.concat(Stream.of(Installed.file("h2.jar")), drivers().stream())
+        return Stream.concat(Stream.of(BuildOutputs.file("h2.jar")), drivers().stream())
                 .map(jar -> "<file name=\"" + jar + "\"/>")
                 .collect(Collectors.joining());
     }

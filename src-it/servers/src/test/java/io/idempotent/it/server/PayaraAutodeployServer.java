@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.server;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,13 +13,13 @@ import io.idempotent.it.PayaraMicro;
 import io.idempotent.testing.Jdk;
 
 /** Payara Micro with its applications in the autodeploy directory, so that they can be undeployed. */
-final class PayaraAutodeployServer extends DroppingServer {
-    PayaraAutodeployServer(String name) {
-        super(name, Installed.version("payara-micro"), Jdk.from(17));
+public final class PayaraAutodeployServer extends DroppingServer {
+    public PayaraAutodeployServer(String name) {
+        super(name, BuildOutputs.version("payara-micro"), Jdk.from(17));
     }
 
     @Override
-    boolean hasJersey() {
+    public boolean hasJersey() {
         return true;
     }
 
@@ -33,7 +33,7 @@ final class PayaraAutodeployServer extends DroppingServer {
         Files.createDirectories(drop());
         dropAll(deployments);
         return new ProcessBuilder(
-                PayaraMicro.command(jdk(), Installed.file("payara-micro.jar"), directory(), port(), List.of()));
+                PayaraMicro.command(jdk(), BuildOutputs.file("payara-micro.jar"), directory(), port(), List.of()));
     }
 
     @Override

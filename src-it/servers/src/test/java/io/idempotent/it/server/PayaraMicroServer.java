@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.server;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,19 +15,19 @@ import io.idempotent.it.PayaraMicro;
 import io.idempotent.testing.Jdk;
 
 /** Payara Micro, which is one jar. */
-final class PayaraMicroServer extends ServerProcess {
+public final class PayaraMicroServer extends ServerProcess {
     private final Path jar;
     private final List<String> setup;
 
     /** The {@code asadmin} commands in {@code setup} run before the applications are deployed. */
-    PayaraMicroServer(String name, String part, Optional<Jdk> jdk, String... setup) {
-        super(name, Installed.version(part), jdk);
-        this.jar = Installed.directory(part + ".jar");
+    public PayaraMicroServer(String name, String part, Optional<Jdk> jdk, String... setup) {
+        super(name, BuildOutputs.version(part), jdk);
+        this.jar = BuildOutputs.directory(part + ".jar");
         this.setup = List.of(setup);
     }
 
     @Override
-    boolean hasJersey() {
+    public boolean hasJersey() {
         return true;
     }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.server;
 
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -20,9 +20,9 @@ import org.postgresql.ds.PGSimpleDataSource;
 import org.postgresql.xa.PGXADataSource;
 
 /** A connection pool on a new database. The server or the application defines it. */
-record Pool(String name, String url, boolean isXa, boolean isOfServer) {
+public record Pool(String name, String url, boolean isXa, boolean isOfServer) {
     /** Returns the eight kinds. With {@code -Dmysqld}, MySQL takes the place of MariaDB. */
-    static List<Pool> all() {
+    public static List<Pool> all() {
         List<Pool> pools = new ArrayList<>();
         for (TestDatabase database : List.of(TestDatabase.POSTGRESQL, TestDatabase.MARIADB)) {
             for (boolean isXa : List.of(false, true)) {
@@ -33,7 +33,7 @@ record Pool(String name, String url, boolean isXa, boolean isOfServer) {
         return pools;
     }
 
-    static Pool of(TestDatabase database, boolean isXa, boolean isOfServer) {
+    public static Pool of(TestDatabase database, boolean isXa, boolean isOfServer) {
         String name = database + (isXa ? "-xa" : "-local") + (isOfServer ? "-server" : "-application");
         String url = database.isMySql() ? withPassword(database.newUrl()) : database.newUrl();
         // MariaDB's driver has no DataSource without XA.
@@ -56,11 +56,11 @@ record Pool(String name, String url, boolean isXa, boolean isOfServer) {
         }
     }
 
-    Pool named(String prefix) {
+    public Pool named(String prefix) {
         return new Pool(prefix + "-" + name, url, isXa, isOfServer);
     }
 
-    Class<?> dataSource() {
+    public Class<?> dataSource() {
         return switch (url.split(":", -1)[1]) {
             case "postgresql" -> isXa ? PGXADataSource.class : PGSimpleDataSource.class;
             case "mysql" -> isXa ? MysqlXADataSource.class : MysqlDataSource.class;
@@ -68,15 +68,15 @@ record Pool(String name, String url, boolean isXa, boolean isOfServer) {
         };
     }
 
-    Path driver() {
+    public Path driver() {
         return Jars.jarOf(dataSource());
     }
 
-    String user() {
+    public String user() {
         return url.replaceFirst(".*[?&]user=([^&]*).*", "$1");
     }
 
-    String urlInXml() {
+    public String urlInXml() {
         return url.replace("&", "&amp;");
     }
 }

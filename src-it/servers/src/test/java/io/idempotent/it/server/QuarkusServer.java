@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.server;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -11,15 +11,15 @@ import io.idempotent.it.ServerJvm;
 import io.idempotent.testing.Jdk;
 
 /** The scenarios, built into a Quarkus application. */
-final class QuarkusServer extends ServerProcess {
+public final class QuarkusServer extends ServerProcess {
     private final String module;
 
-    QuarkusServer(String name, Optional<Jdk> jdk) {
+    public QuarkusServer(String name, Optional<Jdk> jdk) {
         this(name, jdk, "jsonb");
     }
 
-    QuarkusServer(String name, Optional<Jdk> jdk, String module) {
-        super(name, Installed.versionIn(built(module) + "/lib/main", "io.quarkus.quarkus-core-"), jdk);
+    public QuarkusServer(String name, Optional<Jdk> jdk, String module) {
+        super(name, BuildOutputs.versionIn(built(module) + "/lib/main", "io.quarkus.quarkus-core-"), jdk);
         this.module = module;
     }
 
@@ -29,7 +29,7 @@ final class QuarkusServer extends ServerProcess {
 
     /** Only {@code quarkus.shutdown.timeout} keeps them open, but then Quarkus waits in the library's place. */
     @Override
-    boolean closesConnectionsAtSigterm() {
+    public boolean closesConnectionsAtSigterm() {
         return true;
     }
 
@@ -40,7 +40,7 @@ final class QuarkusServer extends ServerProcess {
 
     @Override
     ProcessBuilder program(List<Deployment> deployments) {
-        Path jar = Installed.program(built(module)).resolve("quarkus-run.jar");
+        Path jar = BuildOutputs.program(built(module)).resolve("quarkus-run.jar");
         ProcessBuilder program = new ProcessBuilder(jdk().program("java"), "-jar", jar.toString());
         program.command().addAll(1, ServerJvm.OPTIONS);
         program.environment().put("QUARKUS_HTTP_PORT", String.valueOf(port()));

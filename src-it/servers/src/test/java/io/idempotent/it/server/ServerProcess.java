@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.server;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,7 +28,7 @@ import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Loopback;
 
 /** A server that is a process of its own on loopback, with files of its own, which are emptied first. */
-abstract class ServerProcess implements ServerUnderTest {
+public abstract class ServerProcess implements ServerUnderTest {
     private static final Duration START_LIMIT = Duration.ofMinutes(6);
     private static final Duration LOOK_LIMIT = Duration.ofSeconds(5);
     private static final Pattern CAUSE = Pattern.compile(
@@ -50,8 +50,8 @@ abstract class ServerProcess implements ServerUnderTest {
         this.name = name;
         this.version = version;
         this.jdk = jdk;
-        this.directory =
-                Installed.directory("run").resolve(name.toLowerCase(Locale.ROOT).replace(' ', '-'));
+        this.directory = BuildOutputs.directory("run")
+                .resolve(name.toLowerCase(Locale.ROOT).replace(' ', '-'));
     }
 
     @Override
@@ -78,22 +78,22 @@ abstract class ServerProcess implements ServerUnderTest {
     }
 
     /** Whether its JAX-RS runtime is Jersey. */
-    boolean hasJersey() {
+    public boolean hasJersey() {
         return false;
     }
 
     /** Whether SIGTERM closes the connections of running requests before any application hears of it. */
-    boolean closesConnectionsAtSigterm() {
+    public boolean closesConnectionsAtSigterm() {
         return false;
     }
 
     /** Sends SIGTERM, and does not wait. */
-    final void terminate() {
+    public final void terminate() {
         processes().forEach(ProcessHandle::destroy);
     }
 
     /** Installs a pool's driver at the start, and defines the pool if it is the server's. Returns its JNDI name. */
-    final String provide(Pool pool) {
+    public final String provide(Pool pool) {
         pools.add(pool);
         return pool.isOfServer() ? jndiName(pool) : "java:app/jdbc/shop";
     }
@@ -110,7 +110,7 @@ abstract class ServerProcess implements ServerUnderTest {
         return pools.stream().map(Pool::driver).distinct().toList();
     }
 
-    final Path directory() {
+    public final Path directory() {
         return directory;
     }
 
@@ -118,7 +118,7 @@ abstract class ServerProcess implements ServerUnderTest {
         return port;
     }
 
-    final Jdk jdk() {
+    public final Jdk jdk() {
         return jdk.orElseThrow();
     }
 
@@ -181,7 +181,7 @@ abstract class ServerProcess implements ServerUnderTest {
         }
     }
 
-    final boolean answers(Deployment deployment) {
+    public final boolean answers(Deployment deployment) {
         URI path = address(deployment).resolve(deployment.readyPath());
         HttpRequest look = HttpRequest.newBuilder(path).timeout(LOOK_LIMIT).build();
         try {
@@ -194,7 +194,7 @@ abstract class ServerProcess implements ServerUnderTest {
         }
     }
 
-    final boolean isAlive() {
+    public final boolean isAlive() {
         return process.map(ChildProcess::isAlive).orElse(false);
     }
 
@@ -202,7 +202,7 @@ abstract class ServerProcess implements ServerUnderTest {
      * Returns the log's lines about a failed start or deployment, as one line for the report. GlassFish repeats a failed
      * deployment by itself, and the application then responds, but with a closed {@code EntityManagerFactory}.
      */
-    final String likelyCause() {
+    public final String likelyCause() {
         return log().lines()
                 .filter(line -> CAUSE.matcher(line).find())
                 .map(line -> line.substring(0, Math.min(line.length(), 300)).strip())

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.server;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,15 +13,15 @@ import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Loopback;
 
 /** TomEE's MicroProfile distribution, with a base directory of its own. */
-final class TomEeServer extends DroppingServer {
-    TomEeServer(String name, Optional<Jdk> jdk) {
-        super(name, Installed.version("tomee"), jdk);
+public final class TomEeServer extends DroppingServer {
+    public TomEeServer(String name, Optional<Jdk> jdk) {
+        super(name, BuildOutputs.version("tomee"), jdk);
     }
 
     @Override
     ProcessBuilder program(List<Deployment> deployments) throws IOException {
-        Path home = Installed.file("apache-tomee-microprofile-" + Installed.version("tomee"));
-        Installed.copy(home.resolve("conf"), directory().resolve("conf"));
+        Path home = BuildOutputs.file("apache-tomee-microprofile-" + BuildOutputs.version("tomee"));
+        BuildOutputs.copy(home.resolve("conf"), directory().resolve("conf"));
         for (String own : List.of("logs", "temp", "work", "webapps")) {
             Files.createDirectories(directory().resolve(own));
         }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.server;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,21 +13,21 @@ import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Loopback;
 
 /** WildFly's full profile, with a base directory of its own. */
-final class WildFlyServer extends DroppingServer {
+public final class WildFlyServer extends DroppingServer {
     private static final String CONFIGURATION = "standalone-full.xml";
 
     private final String distribution;
 
     /** The distribution is {@code wildfly} or {@code wildfly-preview}. */
-    WildFlyServer(String name, String distribution, Optional<Jdk> jdk) {
-        super(name, Installed.version("wildfly"), jdk);
+    public WildFlyServer(String name, String distribution, Optional<Jdk> jdk) {
+        super(name, BuildOutputs.version("wildfly"), jdk);
         this.distribution = distribution;
     }
 
     @Override
     ProcessBuilder program(List<Deployment> deployments) throws IOException {
-        Path home = Installed.file(distribution + '-' + Installed.version("wildfly"));
-        Installed.copy(home.resolve("standalone"), base());
+        Path home = BuildOutputs.file(distribution + '-' + BuildOutputs.version("wildfly"));
+        BuildOutputs.copy(home.resolve("standalone"), base());
         configure(base().resolve("configuration").resolve(CONFIGURATION));
         for (Path driver : drivers()) {
             Files.copy(driver, drop().resolve(driver.getFileName()));

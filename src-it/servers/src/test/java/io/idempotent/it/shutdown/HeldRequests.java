@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.shutdown;
 
 import java.net.http.HttpResponse;
 import java.sql.Connection;
@@ -16,19 +16,25 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-import io.idempotent.it.matrix.shop.HeldEjbResource;
+import io.idempotent.it.archive.ShopWar;
+import io.idempotent.it.archive.shop.HeldEjbResource;
 import io.idempotent.it.scenarios.Database;
 import io.idempotent.it.scenarios.HeldResource;
 import io.idempotent.it.scenarios.HeldWork;
 import io.idempotent.it.scenarios.Receipt;
 import io.idempotent.it.scenarios.Tester;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.DroppingServer;
+import io.idempotent.it.server.Http;
+import io.idempotent.it.server.OpenLibertyServer;
+import io.idempotent.it.server.ServerProcess;
 import io.idempotent.testing.Eventually;
 import org.assertj.core.api.SoftAssertions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** One request of each kind in {@link HeldResource}, and a duplicate that waits. They run while their application stops. */
-final class HeldRequests {
+public final class HeldRequests {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String DUPLICATE = "duplicate";
 
@@ -47,13 +53,13 @@ final class HeldRequests {
     private final long earlierWaits;
 
     /** How the application stops. */
-    enum Stop {
+    public enum Stop {
         SIGTERM,
         UNDEPLOY
     }
 
     /** Sends the requests, and returns when all of them are held. */
-    HeldRequests(Connection database, ServerProcess server, Deployment application, Stop stop) {
+    public HeldRequests(Connection database, ServerProcess server, Deployment application, Stop stop) {
         this.database = database;
         this.server = server;
         this.application = application;
@@ -73,7 +79,7 @@ final class HeldRequests {
         awaitArrivals(http);
     }
 
-    static void createSchema(Connection database) throws SQLException {
+    public static void createSchema(Connection database) throws SQLException {
         try (Statement statement = database.createStatement()) {
             statement.execute("""
                     CREATE SCHEMA held;
@@ -84,7 +90,7 @@ final class HeldRequests {
         }
     }
 
-    static ShopWar addTo(ShopWar war) {
+    public static ShopWar addTo(ShopWar war) {
         return war.with(HeldResource.class, HeldEjbResource.class, HeldWork.class, Receipt.class, Database.class)
                 .with(HeldResource.class.getDeclaredClasses())
                 .with(Tester.class.getNestMembers());
@@ -100,7 +106,7 @@ final class HeldRequests {
     }
 
     /** Returns when the library waits for the requests, or the server waits for them by itself. */
-    void awaitShutdown() {
+    public void awaitShutdown() {
         await(
                 "the shutdown waits",
                 () -> sequence("WAITS") > earlierWaits
@@ -109,7 +115,7 @@ final class HeldRequests {
     }
 
     /** Lets the methods return, and then the two held responses pass. Each of those is the last reason to wait. */
-    void release() {
+    public void release() {
         awaitPolls();
         kinds.forEach(kind -> open(key(kind)));
         boolean knowsPlainResources = server.hasJersey();
@@ -142,7 +148,7 @@ final class HeldRequests {
     }
 
     /** Asserts that each call has committed once, and that the next node replays the response which its client got. */
-    void assertReplayedBy(ServerProcess next) {
+    public void assertReplayedBy(ServerProcess next) {
         Http http = new Http(next.address(application));
         SoftAssertions softly = new SoftAssertions();
         responses.forEach((name, response) -> {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix;
+package io.idempotent.it.shutdown;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -13,6 +13,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
+import io.idempotent.it.archive.Applications;
+import io.idempotent.it.archive.ShopWar;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.DroppingServer;
+import io.idempotent.it.server.GlassFishServer;
+import io.idempotent.it.server.H2Server;
+import io.idempotent.it.server.HelidonServer;
+import io.idempotent.it.server.Http;
+import io.idempotent.it.server.OpenLibertyServer;
+import io.idempotent.it.server.ServerProcess;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
@@ -24,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A node gets SIGTERM during {@link HeldRequests}, and the next node replays them. {@link IntervalJobsIT} does the same with its nodes
+ * A node gets SIGTERM during {@link HeldRequests}, and the next node replays them. {@code IntervalJobsIT} does the same with its nodes
  * of Payara, WildFly and Quarkus.
  */
 @Tag("slow")

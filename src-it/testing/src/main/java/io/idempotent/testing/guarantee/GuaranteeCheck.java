@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /** The guarantee, as a sender and the business table see it. It knows nothing of the library. */
-public final class Oracle {
+public final class GuaranteeCheck {
     private static final int MOST_FAILURES = 4;
     private static final Duration MOST_BUSY = Duration.ofSeconds(10);
 
-    private Oracle() {}
+    private GuaranteeCheck() {}
 
     public enum Reply {
         ACKNOWLEDGED,

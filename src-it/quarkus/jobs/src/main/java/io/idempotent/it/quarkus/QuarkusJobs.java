@@ -20,7 +20,7 @@ import jakarta.transaction.Transactional;
 
 import io.idempotent.Idempotent;
 import io.idempotent.internal.cdi.IdempotencyRuntime;
-import io.idempotent.it.matrix.jobs.TickLog;
+import io.idempotent.it.scenarios.ticks.TickLog;
 import io.quarkus.arc.ClientProxy;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.scheduler.Scheduled;

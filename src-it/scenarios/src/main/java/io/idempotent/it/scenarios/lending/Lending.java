@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix.lending;
+package io.idempotent.it.scenarios.lending;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -57,7 +57,7 @@ public class Lending extends Application {
     }
 
     /** Inserts an entry, and returns a result that differs for each run. An id that starts with "gated" then waits for its gate. */
-    static String write(String database, String id) {
+    public static String write(String database, String id) {
         try (Connection connection = connect(database);
                 PreparedStatement insert = connection.prepareStatement("INSERT INTO entry VALUES (?)")) {
             insert.setString(1, id);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix.jobs;
+package io.idempotent.it.scenarios.ticks;
 
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;

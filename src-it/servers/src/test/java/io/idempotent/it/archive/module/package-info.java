@@ -3,6 +3,6 @@
 
 /** What lies in a web module of an EAR, whose lib directory has the library. */
 @NullMarked
-package io.idempotent.it.matrix.module;
+package io.idempotent.it.archive.module;
 
 import org.jspecify.annotations.NullMarked;

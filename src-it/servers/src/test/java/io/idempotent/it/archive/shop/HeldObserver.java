@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.it.matrix.shop;
+package io.idempotent.it.archive.shop;
 
 import jakarta.ejb.Asynchronous;
 import jakarta.ejb.Stateless;

@@ -2,6 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 /** Small web applications with a database of their own, which Flyway migrates. */
 @NullMarked
-package io.idempotent.it.matrix.shop;
+package io.idempotent.it.archive.shop;
 
 import org.jspecify.annotations.NullMarked;
