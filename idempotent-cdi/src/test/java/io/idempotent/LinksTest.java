@@ -131,7 +131,7 @@ class LinksTest {
         for (Path module : List.of(
                 ROOT.resolve("idempotent-cdi"),
                 ROOT.resolve("idempotent-jaxrs-filter"),
-                ROOT.resolve("src-it"),
+                ROOT.resolve("src-it/servers"),
                 ROOT.resolve("docs/examples/shop"),
                 ROOT.resolve("docs/examples/webhooks"),
                 ROOT.resolve("docs/examples/jakarta-data"),

@@ -65,7 +65,7 @@ public class BookingService {
         return booked(order, BigDecimal.ONE);
     }
 
-    @Transactional(dontRollbackOn = Error.class)
+    @Transactional(dontRollbackOn = {Error.class, CheckedBusinessException.class})
     @Idempotent(name = "error", key = "#{order}")
     public Receipt committingErrors(String order) throws Exception {
         return booked(order, BigDecimal.ONE);

@@ -11,6 +11,7 @@ import jakarta.inject.Inject;
 import io.idempotent.AnonymousAccess;
 import io.idempotent.Idempotent;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,15 +47,22 @@ class CorrectProgramsTest {
         application.close();
     }
 
+    @Test
+    void anonymousOnAKeyExpression_isWarnedOf_onlyAtALevelThatIgnoresIt() {
+        String warning = "IDEMPOTENT-182 " + Webhook.class.getName() + "#take";
+        assertThat(warnings).noneMatch(line -> line.startsWith(warning));
+
+        try (LogBook log = LogBook.open()) {
+            Application.start(DefaultsLevel.at("1.2", Refusal.MEMORY), Webhook.class)
+                    .close();
+            assertThat(log.warnings())
+                    .filteredOn(line -> line.startsWith(warning))
+                    .hasSize(1);
+        }
+    }
+
     @ParameterizedTest
-    @CsvSource({
-        "116, Mock#pay",
-        "150, Formatting",
-        "150, Wrapping",
-        "151, Enclosing#pay",
-        "160, Migration#migrate",
-        "182, Webhook#take"
-    })
+    @CsvSource({"116, Mock#pay", "150, Formatting", "150, Wrapping", "151, Enclosing#pay", "160, Migration#migrate"})
     void doubtfulProgram_isWarnedOf(int number, String place) {
         String start = "IDEMPOTENT-" + number + " " + CorrectProgramsTest.class.getName() + "$" + place;
 

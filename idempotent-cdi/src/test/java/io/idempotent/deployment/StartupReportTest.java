@@ -30,6 +30,7 @@ import io.idempotent.internal.deployment.Modules;
 import io.idempotent.internal.platform.PersistenceUnits;
 import io.idempotent.spi.Monitoring;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.TestDatabase;
@@ -105,6 +106,18 @@ class StartupReportTest {
     }
 
     @Test
+    void applicationWithoutALevel_isToldOfTheNewest() {
+        try (LogBook log = LogBook.open()) {
+            Application.start(DefaultsLevel.at("", Refusal.MEMORY), Desk.class).close();
+
+            assertThat(log.activity())
+                    .first()
+                    .asString()
+                    .startsWith("INFO This application runs with the defaults of Idempotent 1.0.");
+        }
+    }
+
+    @Test
     void summary_operations_andDecisions_areLogged_withoutKeys() {
         try (LogBook log = LogBook.open();
                 Application application = start()) {
@@ -115,8 +128,6 @@ class StartupReportTest {
 
             assertThat(log.activity())
                     .satisfiesExactly(
-                            line -> assertThat(line)
-                                    .startsWith("INFO This application runs with the defaults of Idempotent 1.0."),
                             line -> assertThat(line)
                                     .matches(
                                             "INFO Idempotent \\d\\S+ started with 1 operation. Stores: H2 2.* at default"),

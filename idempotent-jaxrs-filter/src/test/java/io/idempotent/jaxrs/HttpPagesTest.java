@@ -43,7 +43,8 @@ class HttpPagesTest {
     }
 
     private static Class<?> named(String test) throws ClassNotFoundException {
-        for (String subpackage : List.of("", "client.", "console.", "keys.", "problems.", "replay.", "requests.", "tokens.", "transactions.")) {
+        for (String subpackage : List.of(
+                "", "client.", "console.", "keys.", "problems.", "replay.", "requests.", "tokens.", "transactions.")) {
             try {
                 return Class.forName("io.idempotent.jaxrs." + subpackage + test);
             } catch (ClassNotFoundException elsewhere) {

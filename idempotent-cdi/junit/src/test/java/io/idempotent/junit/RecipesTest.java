@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /** Runs the traps that the manual warns of, and their remedies. */
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@IdempotentTest(scripts = "sales.sql", settings = "idempotent.defaults=1.1")
+@IdempotentTest(scripts = "sales.sql")
 class RecipesTest {
     @Inject
     Orders orders;

@@ -270,7 +270,8 @@ public final class DefinitionCheck {
         if (definition.durability() != Durability.CLAIMED) {
             return this;
         }
-        boolean needsReservation = definition.whenInProgress() == WhenInProgress.WAIT
+        // A header key waits by default, and the developer cannot remove a WAIT that the method does not declare.
+        boolean needsReservation = definition.waitsInTransaction()
                 || !definition.replayOn().isEmpty()
                 || definition.recovery() == Recovery.RECONCILE;
         return rejectIf(

@@ -141,15 +141,22 @@ class ProgrammaticCallsTest {
     }
 
     @Test
-    void checkedException_commits_andIsDone() throws Exception {
+    void checkedException_commitsOnlyUnderDontRollbackOn() throws Exception {
         String order = anyOrder();
-
+        var committing = named("committing").dontRollbackOn(Exception.class).build();
         assertThatThrownBy(() -> book.key(order).call(() -> {
                     booked(order);
                     throw new Exception("no stock");
                 }))
                 .isExactlyInstanceOf(Exception.class);
-        assertThatThrownBy(() -> book.key(order).call(() -> booked(order)))
+        assertThat(deployed.rows(order)).isZero();
+
+        assertThatThrownBy(() -> committing.key(order).call(() -> {
+                    booked(order);
+                    throw new Exception("no stock");
+                }))
+                .isExactlyInstanceOf(Exception.class);
+        assertThatThrownBy(() -> committing.key(order).call(() -> booked(order).order()))
                 .hasFieldOrPropertyWithValue("refusal", Refusal.FAILED);
         assertThat(deployed.rows(order)).isEqualTo(1);
     }
@@ -370,7 +377,7 @@ class ProgrammaticCallsTest {
                 .hasFieldOrPropertyWithValue("refusal", Refusal.INVALID_OPERATION)
                 .hasFieldOrPropertyWithValue("operation", "book")
                 .hasMessageContaining("IDEMPOTENT-109")
-                .hasMessageContaining("Desk#book(String, BigDecimal)");
+                .hasMessageContaining("BookingService#book(String, BigDecimal)");
     }
 
     @Test

@@ -10,7 +10,7 @@ enum End {
     COMMIT_FAILS("failure at commit"),
     OUTER_ROLLBACK("outer rollback after the method returned"),
     TIME_OUT("timeout while the method keeps running, and writes"),
-    CHECKED("checked exception that commits"),
+    CHECKED("checked exception"),
     ERROR("Error that commits"),
     CUT_APPLIED("connection cut at COMMIT, applied"),
     CUT_LOST("connection cut at COMMIT, not applied");

@@ -18,6 +18,7 @@ import io.idempotent.Refusal;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.calls.CheckedBusinessException;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Test;
 
@@ -98,7 +99,7 @@ class CheckedExceptionWarningsTest {
     void deployment_warnsOfEachMethodThatDoesNotDeclareWhatItsExceptionMeans() {
         try (LogBook log = LogBook.open();
                 Application application = Application.start(
-                        Map.of("idempotent.datasource", "default"),
+                        Map.of(DefaultsLevel.SETTING, "1.0", "idempotent.datasource", "default"),
                         Methods.class,
                         DeclaredOnTheClass.class,
                         Ejb.class)) {
@@ -111,10 +112,8 @@ class CheckedExceptionWarningsTest {
     @Test
     void saferDefaults_warnOnlyOfACallersTransaction() {
         try (LogBook log = LogBook.open();
-                Application application = Application.start(
-                        Map.of("idempotent.datasource", "default", "idempotent.defaults", "1.1"),
-                        Methods.class,
-                        Ejb.class)) {
+                Application application =
+                        Application.start(Map.of("idempotent.datasource", "default"), Methods.class, Ejb.class)) {
             assertThat(warnedMethods(log)).containsExactly("alwaysInACallersTransaction");
         }
     }
@@ -124,8 +123,12 @@ class CheckedExceptionWarningsTest {
         try (LogBook log = LogBook.open();
                 Application application = Application.start(
                         Map.of(
-                                "idempotent.datasource", "default",
-                                "idempotent.rollback-on-infrastructure-failure", "false"),
+                                DefaultsLevel.SETTING,
+                                "1.0",
+                                "idempotent.datasource",
+                                "default",
+                                "idempotent.rollback-on-infrastructure-failure",
+                                "false"),
                         Methods.class)) {
             Methods methods = application.bean(Methods.class);
 

@@ -28,6 +28,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A checked exception either leaves the event to the next delivery, or commits with a warning. */
 class CheckedExceptionsTest extends WebhookFixture {
+    /** Only this level tells infrastructure failures from other checked exceptions. */
+    @Override
+    String level() {
+        return "1.0";
+    }
 
     private List<String> warnings() {
         return log.warnings().stream()

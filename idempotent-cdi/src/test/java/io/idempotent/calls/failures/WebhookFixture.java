@@ -3,6 +3,7 @@
 package io.idempotent.calls.failures;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 
@@ -15,6 +16,7 @@ import io.idempotent.OperationInProgressException;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.StoreKind;
+import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.AfterAll;
@@ -46,9 +48,14 @@ abstract class WebhookFixture {
         PROGRAMMATIC_CLAIMED
     }
 
+    String level() {
+        return DefaultsLevel.NEWEST;
+    }
+
     @BeforeAll
     void deploy() {
         on = StoreKind.TIERED.deploy(
+                Map.of(DefaultsLevel.SETTING, level()),
                 WebhookReceiver.class,
                 WebhookReceiver.Ejb.class,
                 WebhookReceiver.Listener.class,

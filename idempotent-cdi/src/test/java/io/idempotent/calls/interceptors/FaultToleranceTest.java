@@ -14,7 +14,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.OperationInProgressException;
-import io.idempotent.Refusal;
 import io.idempotent.calls.CheckedBusinessException;
 import io.idempotent.calls.EventRecorder;
 import io.idempotent.calls.Ledger;
@@ -83,13 +82,14 @@ class FaultToleranceTest {
     }
 
     @Test
-    void retriesThatAreUsedUp_endTheAttemptOnce() {
+    void retriesThatAreUsedUp_endTheAttemptOnce() throws Exception {
         String any = UUID.randomUUID().toString();
         assertThatThrownBy(() -> desk.retried(any, 9)).isInstanceOf(CheckedBusinessException.class);
         assertThat(desk.tries()).isEqualTo(4);
 
-        assertThat(watch.outcomes()).containsExactly(Outcome.FAILED_BUT_COMMITTED);
-        assertThatThrownBy(() -> desk.retried(any, 0)).hasFieldOrPropertyWithValue("refusal", Refusal.FAILED);
+        assertThat(watch.outcomes()).containsExactly(Outcome.FREED);
+        desk.retried(any, 0);
+        assertThat(desk.tries()).isEqualTo(5);
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.idempotent.Refusal;
 import io.idempotent.spi.Attempts;
 import io.idempotent.spi.PrincipalResolver;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -150,8 +151,7 @@ class PrincipalTest {
 
     @Test
     void requestWhosePrincipalHasNoName_needsAResolver() {
-        try (Application application =
-                Application.start(Map.of("idempotent.store", "memory", "idempotent.defaults", "1.1"), Resolver.class)) {
+        try (Application application = Application.start(Map.of("idempotent.store", "memory"), Resolver.class)) {
             Attempts attempts = application.bean(Attempts.class);
             for (String name : new String[] {null, "", " "}) {
                 assertThatThrownBy(() -> attempts.sender("buy", Optional.of(() -> name)))
@@ -166,8 +166,13 @@ class PrincipalTest {
 
     @Test
     void principalWithoutAName_isAGuestWithAWarning_withoutTheSaferDefaults() {
-        try (Application application = Application.start(
-                        Map.of("idempotent.store", "memory", "idempotent.http.allow-anonymous", "true"));
+        try (Application application = Application.start(Map.of(
+                        DefaultsLevel.SETTING,
+                        "1.0",
+                        "idempotent.store",
+                        "memory",
+                        "idempotent.http.allow-anonymous",
+                        "true"));
                 LogBook log = LogBook.open()) {
             Attempts attempts = application.bean(Attempts.class);
 

@@ -14,6 +14,7 @@ import io.idempotent.IdempotencyContext;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyReusedException;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.TestDatabase;
@@ -49,7 +50,7 @@ class ReusedChildKeysTest {
 
     @Test
     void withSaferDefaults_onlyTheFirstPayloadRuns() {
-        try (Application application = start("1.1")) {
+        try (Application application = start(DefaultsLevel.NEWEST)) {
             Desk desk = application.bean(Desk.class);
             for (String order : List.of("failed", "crashed")) {
                 assertThatThrownBy(() -> desk.charge(order, 7, Ending.INVALID)).hasMessage("INVALID");
@@ -73,7 +74,7 @@ class ReusedChildKeysTest {
 
     @Test
     void eachChildKey_belongsToTheFirstPayloadThatUsedIt() {
-        try (Application application = start("1.1");
+        try (Application application = start(DefaultsLevel.NEWEST);
                 LogBook log = LogBook.open()) {
             Desk desk = application.bean(Desk.class);
             for (String order : List.of("failed", "crashed")) {
@@ -101,7 +102,7 @@ class ReusedChildKeysTest {
     /** The note has the format of release 1.1, which that release wrote for any use of a child key. */
     @Test
     void afterAllDeclaredChildKeys_anotherPayloadDoesNotStart() {
-        try (Application application = start("1.1")) {
+        try (Application application = start(DefaultsLevel.NEWEST)) {
             Desk desk = application.bean(Desk.class);
             assertThatThrownBy(() -> desk.refund("A", 10, Ending.RESET)).hasMessage("RESET");
 

@@ -29,6 +29,7 @@ import io.idempotent.spi.Reconciler;
 import io.idempotent.spi.ResultCodec;
 import io.idempotent.spi.Verdict;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Tag;
@@ -160,9 +161,14 @@ public class EncryptionTest {
     @Test
     void undefinedVariables_areWarnedOf_andMissingKeysFailStartupWithTheNewDefaults() {
         Map<String, String> settings = new HashMap<>(Map.of(
-                "idempotent.store", "memory",
-                "idempotent.encryption.keys", "k1:${NO_SUCH_SECRET}",
-                "idempotent.http.operators-role", "${NO_SUCH_ROLE}"));
+                DefaultsLevel.SETTING,
+                "1.1",
+                "idempotent.store",
+                "memory",
+                "idempotent.encryption.keys",
+                "k1:${NO_SUCH_SECRET}",
+                "idempotent.http.operators-role",
+                "${NO_SUCH_ROLE}"));
         try (LogBook log = LogBook.open()) {
             Application.start(settings).close();
             assertThat(log.warnings())

@@ -59,6 +59,10 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 abstract class IdempotentCallsContract {
     private static final BigDecimal AMOUNT = new BigDecimal("99.90");
     private static final int CALLERS = 50;
+
+    /** So many calls may wait by default, even on one processor. */
+    private static final int WAITING_CALLERS = 8;
+
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private ExecutorService threads;
@@ -182,7 +186,7 @@ abstract class IdempotentCallsContract {
     }
 
     @Test
-    void fiftyCallersThatWait_oneRuns_theOthersGetItsResult() throws Exception {
+    void callersThatWait_oneRuns_theOthersGetItsResult() throws Exception {
         String order = anyOrder();
         AtomicInteger inside = new AtomicInteger();
         CountDownLatch release = new CountDownLatch(1);
@@ -190,9 +194,9 @@ abstract class IdempotentCallsContract {
             inside.incrementAndGet();
             release.await();
         });
-        CountDownLatch called = new CountDownLatch(CALLERS);
+        CountDownLatch called = new CountDownLatch(WAITING_CALLERS);
         List<Future<Receipt>> answers = new ArrayList<>();
-        for (int i = 0; i < CALLERS; i++) {
+        for (int i = 0; i < WAITING_CALLERS; i++) {
             answers.add(threads.submit(() -> {
                 called.countDown();
                 return desk.bookWaiting(order, AMOUNT);
@@ -374,12 +378,12 @@ abstract class IdempotentCallsContract {
         on(order, () -> {
             throw failure;
         });
-        assertThatThrownBy(() -> desk.book(order, AMOUNT)).isSameAs(failure);
+        assertThatThrownBy(() -> desk.committingErrors(order)).isSameAs(failure);
         assertThat(rows(order)).isEqualTo(1);
 
         nothingOn(order);
         assertThatExceptionOfType(IdempotencyException.class)
-                .isThrownBy(() -> desk.book(order, AMOUNT))
+                .isThrownBy(() -> desk.committingErrors(order))
                 .hasFieldOrPropertyWithValue("refusal", Refusal.FAILED);
         assertThat(rows(order)).isEqualTo(1);
     }
@@ -426,7 +430,7 @@ abstract class IdempotentCallsContract {
         assertThatThrownBy(() -> desk.rejectable(order))
                 .isExactlyInstanceOf(CheckedBusinessException.class)
                 .hasMessage("no stock");
-        assertThat(rows(order)).isEqualTo(1);
+        assertThat(rows(order)).isZero();
     }
 
     @Test

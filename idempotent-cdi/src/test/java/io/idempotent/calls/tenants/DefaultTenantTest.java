@@ -14,6 +14,7 @@ import io.idempotent.Idempotent;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.spi.TenantResolver;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.LogBook;
 import io.smallrye.mutiny.Uni;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,8 @@ class DefaultTenantTest {
 
     @Test
     void uniThatRunsAfterTheTenantIsCleared_isOnlyWarnedOf_withoutTheSaferDefaults() {
-        try (Application application = Application.start(Map.of("idempotent.store", "memory"), Exports.class);
+        try (Application application = Application.start(
+                        Map.of(DefaultsLevel.SETTING, "1.0", "idempotent.store", "memory"), Exports.class);
                 LogBook log = LogBook.open()) {
             TENANT.set("acme");
             Uni<String> queued = application.bean(Exports.class).export("e1");

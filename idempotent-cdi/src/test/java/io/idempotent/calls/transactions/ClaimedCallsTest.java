@@ -25,6 +25,7 @@ import io.idempotent.KeyReusedException;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.Refusal;
 import io.idempotent.TransactionLostException;
+import io.idempotent.calls.CheckedBusinessException;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Steps;
 import io.idempotent.testing.Application;
@@ -68,7 +69,7 @@ class ClaimedCallsTest {
 
     /** The same booking, claimed and reserved. */
     @ApplicationScoped
-    @Transactional
+    @Transactional(dontRollbackOn = CheckedBusinessException.class)
     public static class Till {
 
         @Inject
@@ -209,7 +210,7 @@ class ClaimedCallsTest {
 
     @Test
     void failureThatCommits_keepsTheKey() throws Exception {
-        Exception failure = new Exception();
+        Exception failure = new CheckedBusinessException("no stock");
         once(order, () -> {
             throw failure;
         });

@@ -16,10 +16,12 @@ import io.idempotent.internal.outcome.OutcomeFormat;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
 import io.idempotent.spi.IdempotencyStore;
+import io.idempotent.testing.DefaultsLevel;
 
 /** Operations for tests that drive the protocol themselves. */
 public final class TestOperations {
-    private static final Settings DEFAULTS = SettingsReader.read(setting -> Optional.empty());
+    private static final Settings DEFAULTS = SettingsReader.read(
+            setting -> Optional.of(DefaultsLevel.NEWEST).filter(level -> setting.equals(DefaultsLevel.SETTING)));
 
     private TestOperations() {}
 

@@ -17,6 +17,7 @@ import jakarta.json.JsonObject;
 import io.idempotent.Idempotency;
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.jaxrs.fixtures.DoubtDesk;
+import io.idempotent.jaxrs.fixtures.ServerSettings;
 import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.spi.Attempts;
 import io.idempotent.testing.Eventually;
@@ -30,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** What operators see and decide over HTTP, and what all others do not. */
+@ServerSettings(ServerSettings.DECLARED_PROVIDERS)
 class RecordsResourceTest extends AbstractHttpTest {
     private static final String RECORDS = "idempotent/records";
     private static final String OPERATOR = "olga operator";

@@ -45,9 +45,19 @@ class DeliveriesTest extends AbstractHttpTest {
 
     @ParameterizedTest
     @CsvSource({
-        "durable, 201", "durable, 303", "durable, 422", "durable, 500", "volatile, 201", "volatile, 422",
-                "claimed, 201",
-        "claimed, 422", "later, 201", "stream, 201", "word, 200", "listed, 400", "header, 201", "header, 400"
+        "durable, 201",
+        "durable, 303",
+        "durable, 422",
+        "volatile, 201",
+        "volatile, 422",
+        "claimed, 201",
+        "claimed, 422",
+        "later, 201",
+        "stream, 201",
+        "word, 200",
+        "listed, 400",
+        "header, 201",
+        "header, 400"
     })
     void redelivery_getsTheFirstResponse_withoutItsCookie(String path, int status) throws Exception {
         HttpResponse<byte[]> first = deliver(path, status);

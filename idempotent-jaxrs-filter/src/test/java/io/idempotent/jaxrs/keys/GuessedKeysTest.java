@@ -12,6 +12,7 @@ import io.idempotent.it.hidden.Wire;
 import io.idempotent.it.ordinary.OrdinaryFilters;
 import io.idempotent.jaxrs.fixtures.RetryNode;
 import io.idempotent.jaxrs.fixtures.TestLogin;
+import io.idempotent.testing.DefaultsLevel;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -112,7 +113,7 @@ class GuessedKeysTest {
 
     @BeforeAll
     void start() throws Exception {
-        node = new RetryNode("1.3", Notices.class, OrdinaryFilters.class);
+        node = new RetryNode(DefaultsLevel.NEWEST, Notices.class, OrdinaryFilters.class);
     }
 
     @AfterAll

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.jaxrs.fixtures.BookingResource;
+import io.idempotent.jaxrs.fixtures.ServerSettings;
 import io.idempotent.jaxrs.fixtures.TestLogin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,7 @@ class HeaderKeyTest extends AbstractHttpTest {
     }
 
     @Test
+    @ServerSettings(ServerSettings.SHORT_WAIT)
     void duplicateWhileRunning_isAskedToRetry() throws Exception {
         BookingResource.entered = new CountDownLatch(1);
         BookingResource.mayLeave = new CountDownLatch(1);

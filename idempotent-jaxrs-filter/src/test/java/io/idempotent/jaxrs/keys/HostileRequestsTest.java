@@ -94,9 +94,11 @@ class HostileRequestsTest extends AbstractHttpTest {
         send(post(ann("desk/thrown/400", "rolled-back"), "text/plain", "x"));
         send(post(ann("counting/committed/401", "committed"), "text/plain", "x"));
 
-        assertThat(database()
-                        .number("SELECT COALESCE(MAX(expires_at - reserved_at), 0) FROM idempotency_reservation"
-                                + " WHERE operation LIKE '%Desk#thrown' OR operation LIKE '%Counting#committed'"))
+        assertThat(
+                        database()
+                                .number(
+                                        "SELECT COALESCE(MAX(expires_at - reserved_at), 0) FROM idempotency_reservation"
+                                                + " WHERE operation LIKE '%BookingResource#thrown' OR operation LIKE '%StatusResource#committed'"))
                 .isBetween(1L, Duration.ofMinutes(15).toMillis());
     }
 

@@ -2,15 +2,16 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.replay;
 
+import io.idempotent.testing.DefaultsLevel;
 import org.junit.jupiter.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** With the defaults of 1.2, a response that a running node has not sent is never rebuilt. */
+/** With exact replay, a response that a running node has not sent is never rebuilt. */
 @Tag("slow")
 class ExactOpaqueProvidersTest extends OpaqueProvidersContract {
     ExactOpaqueProvidersTest() {
-        super("1.2");
+        super(DefaultsLevel.NEWEST);
     }
 
     @Override

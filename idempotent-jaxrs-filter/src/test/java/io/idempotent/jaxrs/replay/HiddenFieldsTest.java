@@ -60,11 +60,14 @@ import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.jaxrs.fixtures.Bodies;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.jaxrs.fixtures.TestLogin;
+import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.RedisProcess;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,7 +76,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 /** The application keeps a field out of a response. Neither the annotation, nor a replay, nor a crash brings it back. */
+@ParameterizedClass(name = "level {0}")
+@ValueSource(strings = {DefaultsLevel.NEWEST, "1.0"})
 public class HiddenFieldsTest {
+    @Parameter
+    String level;
+
     private static final String OWN_TYPE = "application/x-employee";
     private static final String KEY = "Idempotency-Key";
     private static final List<String> KEY_TYPES = List.of("header", "argument", "claimed");
@@ -381,11 +389,13 @@ public class HiddenFieldsTest {
         }
     }
 
-    @BeforeAll
-    static void start() throws Exception {
+    @BeforeParameterizedClassInvocation
+    static void start(String level) throws Exception {
         redis = RedisProcess.started();
         server = RunningServer.with(
                 Map.of(
+                        DefaultsLevel.SETTING,
+                        level,
                         "idempotent.store",
                         "auto",
                         "idempotent.datasource",
@@ -405,7 +415,7 @@ public class HiddenFieldsTest {
                 TestLogin.class);
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void stop() {
         server.close();
         redis.close();
@@ -458,7 +468,7 @@ public class HiddenFieldsTest {
         firstResponseAndReplay_areAsWithoutTheAnnotation("jackson");
     }
 
-    /** The library never sees the first response being sent, as after a crash behind the commit. */
+    /** The library never sees the first response being sent. Exact replay treats that like a filter that has thrown. */
     @ParameterizedTest
     @CsvSource({
         "blanked, true",
@@ -478,7 +488,9 @@ public class HiddenFieldsTest {
                     AbstractHttpTest.text(assertDoesNotThrow(() -> server.send(request(keyType, path, "unsent"))));
             Eventually.holds(Duration.ofSeconds(25), () -> !retry.get().contains("in-progress"));
 
-            assertThat(retry.get()).as(keyType).contains(isReplayed ? hidden(path) : "answer-gone");
+            assertThat(retry.get())
+                    .as(keyType)
+                    .contains(isReplayed && level.equals("1.0") ? hidden(path) : "answer-gone");
         }
     }
 

@@ -15,6 +15,7 @@ import io.idempotent.it.ordinary.OrdinaryFilters;
 import io.idempotent.it.ordinary.Purchases;
 import io.idempotent.it.ordinary.ResponseKind;
 import io.idempotent.jaxrs.fixtures.RetryNode;
+import io.idempotent.testing.DefaultsLevel;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +32,7 @@ class OrdinaryRetriesTest {
     @Test
     @Tag("one-runtime")
     void retry_getsTheFirstResponse() throws Exception {
-        try (RetryNode node = shop("1.3")) {
+        try (RetryNode node = shop(DefaultsLevel.NEWEST)) {
             assertThat(OrdinaryCases.cases(29))
                     .map(node.cases()::first)
                     .flatMap(node.cases()::breaches)
@@ -45,7 +46,7 @@ class OrdinaryRetriesTest {
     void retry_getsTheFirstResponse_alsoFromANodeThatHasNotRunTheMethod(@TempDir File directory) throws Exception {
         File records = new File(directory, "records.sql");
         List<Sent> firsts;
-        try (RetryNode node = shop("1.3")) {
+        try (RetryNode node = shop(DefaultsLevel.NEWEST)) {
             firsts = OrdinaryCases.cases(1).stream().map(node.cases()::first).toList();
 
             assertThat(firsts).flatMap(node.cases()::breaches).isEmpty();
@@ -56,7 +57,7 @@ class OrdinaryRetriesTest {
             assertThat(node.log()).doesNotContain("IDEMPOTENT-182");
             node.saveRecords(records);
         }
-        try (RetryNode node = shop("1.3")) {
+        try (RetryNode node = shop(DefaultsLevel.NEWEST)) {
             node.loadRecords(records);
 
             assertThat(firsts).flatMap(node.cases()::breaches).isEmpty();
@@ -96,7 +97,7 @@ class OrdinaryRetriesTest {
                             "set idempotent.defaults=1.3, and with a key expression also anonymous = ALLOW");
             node.saveRecords(records);
         }
-        try (RetryNode node = shop("1.3")) {
+        try (RetryNode node = shop(DefaultsLevel.NEWEST)) {
             node.loadRecords(records);
 
             assertThat(replayable).flatMap(node.cases()::differences).isEmpty();
@@ -109,9 +110,9 @@ class OrdinaryRetriesTest {
     @Test
     @Tag("slow")
     void hiddenField_isShownOnlyToAnAnonymousCallerWithTheHeaderKey() throws Exception {
-        try (RetryNode node = new RetryNode("1.3", Hirings.class, Hiders.class, Disturbances.class)) {
+        try (RetryNode node = new RetryNode(DefaultsLevel.NEWEST, Hirings.class, Hiders.class, Disturbances.class)) {
             assertThat(HiddenFieldCases.cases(1))
-                    .flatMap(new HiddenFieldCases(node, "1.3")::breaches)
+                    .flatMap(new HiddenFieldCases(node, DefaultsLevel.NEWEST)::breaches)
                     .isEmpty();
         }
     }

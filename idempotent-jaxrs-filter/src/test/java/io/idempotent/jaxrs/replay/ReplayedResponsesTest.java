@@ -26,16 +26,25 @@ import io.idempotent.jaxrs.fixtures.Bodies;
 import io.idempotent.jaxrs.fixtures.Company;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.jaxrs.fixtures.TestLogin;
+import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.RedisProcess;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIf;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What is stored of a response. A server of its own has seen no response before. */
+@ParameterizedClass(name = "level {0}")
+@ValueSource(strings = {DefaultsLevel.NEWEST, "1.0"})
 class ReplayedResponsesTest {
+    @Parameter
+    String level;
+
     private static RedisProcess redis;
     private static RunningServer server;
 
@@ -74,18 +83,18 @@ class ReplayedResponsesTest {
         }
     }
 
-    @BeforeAll
-    static void start() throws Exception {
+    @BeforeParameterizedClassInvocation
+    static void start(String level) throws Exception {
         redis = RedisProcess.started();
         server = RunningServer.with(
-                RunningServer.tieredSettings(redis),
+                RunningServer.tieredSettings(redis, Map.of(DefaultsLevel.SETTING, level)),
                 Resource.class,
                 Filter.class,
                 Bodies.Hiding.class,
                 TestLogin.class);
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void stop() {
         server.close();
         redis.close();
@@ -104,6 +113,11 @@ class ReplayedResponsesTest {
         post("customer", "unsent", "X-Envelope", "1", Bodies.Hiding.HEADER, "1");
         HttpResponse<byte[]> retry = AbstractHttpTest.afterwards(() -> post("customer", "unsent", "X-Envelope", "1"));
 
+        if (level.equals(DefaultsLevel.NEWEST)) {
+            // Exact replay treats an unsent response of a running node like one whose filter has thrown.
+            assertThat(AbstractHttpTest.problem(retry)).isEqualTo("answer-gone");
+            return;
+        }
         assertThat(AbstractHttpTest.isReplay(retry)).isTrue();
         assertThat(AbstractHttpTest.text(retry)).isEqualTo("{\"data\":{\"number\":7}}");
     }

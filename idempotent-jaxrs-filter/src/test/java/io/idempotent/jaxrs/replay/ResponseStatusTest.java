@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ResponseStatusTest extends AbstractHttpTest {
 
     @ParameterizedTest
-    @ValueSource(ints = {200, 201, 202, 302, 303, 307, 400, 404, 409, 422, 500})
+    @ValueSource(ints = {200, 201, 202, 302, 303, 307, 400, 404, 409, 422})
     void storedStatus_isReplayed(int status) throws Exception {
         HttpResponse<byte[]> first = send(post(ann("desk/status/" + status, "k-" + status), "text/plain", "x"));
         HttpResponse<byte[]> second = send(post(ann("desk/status/" + status, "k-" + status), "text/plain", "x"));

@@ -14,6 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.ServerSettings;
 import io.idempotent.jaxrs.fixtures.StatusResource;
 import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.testing.Eventually;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The table of the documentation that says what counts, line by line. */
+@ServerSettings(ServerSettings.SHORT_WAIT)
 class StoredStatusesTest extends AbstractHttpTest {
 
     private static HttpResponse<byte[]> sent(String path, String key) throws Exception {
@@ -69,6 +71,7 @@ class StoredStatusesTest extends AbstractHttpTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"committed", "retried", "plain", "noted"})
+    @ServerSettings(ServerSettings.LEVEL_1_0)
     void whatWasNotDone_runsAgain_andItsTransactionStays(String path) throws Exception {
         for (int status : new int[] {401, 403, 408, 421, 425, 429, 503}) {
             assertRunsAgain(path + "/" + status);
@@ -89,6 +92,7 @@ class StoredStatusesTest extends AbstractHttpTest {
     }
 
     @Test
+    @ServerSettings(ServerSettings.LEVEL_1_0)
     void errorOfTheServer_isReplayed_unlessNothingWasCommittedAndItMayRunAgain() throws Exception {
         assertIsReplayed("committed/500", 500);
         assertIsReplayed("plain/500", 500);
@@ -168,6 +172,7 @@ class StoredStatusesTest extends AbstractHttpTest {
     @ParameterizedTest
     @CsvSource({"suspended, 503", "handled, 202"})
     @Tag("slow")
+    @ServerSettings({ServerSettings.SHORT_WAIT, ServerSettings.DECLARED_PROVIDERS})
     void workThatOutlivesItsTimeout_isInProgressAndThenDone(String path, int timeout) throws Exception {
         long before = effects("counting");
         StatusResource.work = new CountDownLatch(1);
@@ -207,7 +212,22 @@ class StoredStatusesTest extends AbstractHttpTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"suspended", "stage"})
+    @ServerSettings({ServerSettings.SHORT_WAIT, ServerSettings.DECLARED_PROVIDERS})
     void clientThatHangsUp_changesNothing(String path) throws Exception {
+        HttpResponse<byte[]> retry = retryAfterHangingUp(path);
+
+        assertThat(retry.statusCode()).isEqualTo(201);
+        assertThat(isReplay(retry)).isTrue();
+    }
+
+    /** Jersey runs no filter for this response, so the library cannot know what an opaque one would have hidden. */
+    @Test
+    @Tag("one-runtime")
+    void clientThatHangsUp_behindAnOpaqueProvider_getsAnswerGone() throws Exception {
+        assertThat(problem(retryAfterHangingUp("suspended"))).isEqualTo("answer-gone");
+    }
+
+    private static HttpResponse<byte[]> retryAfterHangingUp(String path) throws Exception {
         redis.command("FLUSHALL");
         long before = effects("counting");
         StatusResource.work = new CountDownLatch(1);
@@ -223,11 +243,10 @@ class StoredStatusesTest extends AbstractHttpTest {
         }
         HttpResponse<byte[]> during = sent(path, "gone");
         StatusResource.work.countDown();
-        HttpResponse<byte[]> done = afterwards(() -> sent(path, "gone"));
+        HttpResponse<byte[]> retry = afterwards(() -> sent(path, "gone"));
 
         assertThat(problem(during)).isEqualTo("in-progress");
-        assertThat(done.statusCode()).isEqualTo(201);
-        assertThat(isReplay(done)).isTrue();
         assertThat(effects("counting")).isEqualTo(before + 1);
+        return retry;
     }
 }

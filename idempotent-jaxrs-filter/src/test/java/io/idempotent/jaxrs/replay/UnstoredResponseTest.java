@@ -71,8 +71,7 @@ class UnstoredResponseTest {
 
     @Test
     void failedWrite_isAWarningOnlyOnceItIsNotRepeatedAnyMore() throws Exception {
-        Map<String, String> settings =
-                Map.of("idempotent.store", "auto", "idempotent.datasource", "default", "idempotent.defaults", "1.2");
+        Map<String, String> settings = Map.of("idempotent.store", "auto", "idempotent.datasource", "default");
         try (RunningServer server = RunningServer.with(settings, Pages.class, Outage.class);
                 LogBook log = LogBook.open()) {
             HttpResponse<byte[]> first = send(server, "patient", true);

@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.jaxrs.fixtures.Bodies;
 import io.idempotent.jaxrs.fixtures.PausingResource;
+import io.idempotent.jaxrs.fixtures.ServerSettings;
 import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
@@ -164,6 +165,7 @@ class ClientDisconnectTest extends AbstractHttpTest {
     /** Some runtimes ask no filter once the client has gone, or about exceptions that nobody maps. */
     @ParameterizedTest
     @CsvSource({"cuts/text, 200, 200", "cuts/created, 201, 201", "cuts/failing, 500, 200", "desk/thrown/400, 400, 400"})
+    @ServerSettings(ServerSettings.DECLARED_PROVIDERS)
     void responseThatNoFilterSees_endsTheAttempt(String path, int first, int then) throws Exception {
         long before = effects("cuts");
         HttpResponse<byte[]> unseen =
@@ -261,6 +263,7 @@ class ClientDisconnectTest extends AbstractHttpTest {
      */
     @ParameterizedTest
     @CsvSource({"cuts/created, 201", "cuts/plain, 200", "cuts/text, 200"})
+    @ServerSettings(ServerSettings.SHORT_WAIT)
     void responseOfADeadAttempt_isRenderedFromTheResult(String path, int status) throws Exception {
         long before = effects("cuts");
         redis.command("FLUSHALL");

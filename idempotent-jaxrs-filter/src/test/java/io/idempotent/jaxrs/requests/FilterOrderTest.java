@@ -11,6 +11,7 @@ import java.util.zip.GZIPInputStream;
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.jaxrs.fixtures.Bodies;
 import io.idempotent.jaxrs.fixtures.Company;
+import io.idempotent.jaxrs.fixtures.ServerSettings;
 import io.idempotent.jaxrs.tokens.TokenEndpointTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,7 @@ class FilterOrderTest extends AbstractHttpTest {
 
     /** As after a crash between commit and response: the duplicate is the first to get it. */
     @Test
+    @ServerSettings(ServerSettings.DECLARED_PROVIDERS)
     void responseThatWasNeverSent_getsItsLayers() throws Exception {
         HttpResponse<byte[]> unseen = send(post(
                 ann("customers/result", "unsent")

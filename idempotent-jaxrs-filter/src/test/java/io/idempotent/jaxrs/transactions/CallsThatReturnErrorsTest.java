@@ -45,7 +45,7 @@ public class CallsThatReturnErrorsTest {
     public static class Stock {
         @POST
         @Path("throws")
-        @Transactional
+        @Transactional(dontRollbackOn = NoSuchArticle.class)
         @Idempotent(name = "stock-throws", key = "#{event}")
         public Response throwsChecked(@HeaderParam("X-Event") String event) throws NoSuchArticle {
             throw new NoSuchArticle();

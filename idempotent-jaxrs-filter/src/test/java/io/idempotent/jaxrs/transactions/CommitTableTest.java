@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Paths;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -56,10 +55,7 @@ public class CommitTableTest {
     static void start() throws Exception {
         redis = RedisProcess.started();
         server = RunningServer.with(
-                RunningServer.tieredSettings(redis, Map.of("idempotent.defaults", "1.3")),
-                Audited.class,
-                TokenResource.class,
-                TestLogin.class);
+                RunningServer.tieredSettings(redis), Audited.class, TokenResource.class, TestLogin.class);
         server.bean(Database.class).execute("CREATE TABLE audited(ending VARCHAR(10))");
     }
 

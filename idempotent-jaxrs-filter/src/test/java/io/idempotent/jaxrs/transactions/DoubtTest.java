@@ -7,6 +7,7 @@ import java.time.Duration;
 
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.jaxrs.fixtures.DoubtDesk;
+import io.idempotent.jaxrs.fixtures.ServerSettings;
 import io.idempotent.testing.Eventually;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,7 @@ class DoubtTest extends AbstractHttpTest {
 
     @ParameterizedTest
     @CsvSource({"received, 202", "refused, 409"})
+    @ServerSettings(ServerSettings.DECLARED_PROVIDERS)
     void keyInDoubt_isNotRunAgain_andReplayedFromTheVerdict(String operation, int whileInDoubt) throws Exception {
         String order = "order-of-" + operation;
         assertThat(sent(operation, order).statusCode()).isEqualTo(503);
@@ -76,6 +78,17 @@ class DoubtTest extends AbstractHttpTest {
                         .number("SELECT COUNT(*) FROM idempotency_reservation WHERE state = '" + state
                                 + "' AND key_text LIKE '%order-" + status + "%'"))
                 .isOne();
+    }
+
+    /** No response was sent, so the library cannot know what an opaque provider would have hidden of the result. */
+    @Test
+    void verdictBehindAnOpaqueProvider_isNotReplayed_andNothingRunsAgain() throws Exception {
+        assertThat(sent("refused", "opaque").statusCode()).isEqualTo(503);
+
+        channelIsAsked("refused");
+
+        assertThat(problem(sent("refused", "opaque"))).isEqualTo("answer-gone");
+        assertThat(charges().made("opaque")).isOne();
     }
 
     /** What the inner operation says to its callers, "received", is not what was asked for here: nothing was done for it. */

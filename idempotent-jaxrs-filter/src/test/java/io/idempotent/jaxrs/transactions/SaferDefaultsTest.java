@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-/** With the defaults of 1.1, plain {@code @Transactional} rolls back every failure, and a duplicate waits. */
+/** From level 1.1 on, plain {@code @Transactional} rolls back every failure, and a duplicate waits. */
 public class SaferDefaultsTest {
     private static final CountDownLatch ENTERED = new CountDownLatch(1);
     private static final CountDownLatch RELEASED = new CountDownLatch(1);
@@ -53,7 +53,6 @@ public class SaferDefaultsTest {
         redis = RedisProcess.started();
         server = RunningServer.with(
                 Map.of(
-                        "idempotent.defaults", "1.1",
                         "idempotent.max-waiting-calls", "1",
                         "idempotent.http.allow-anonymous", "true",
                         "idempotent.store", "auto",

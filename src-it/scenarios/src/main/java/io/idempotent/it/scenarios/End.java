@@ -12,6 +12,6 @@ public enum End {
     UNCHECKED_FIRST,
     /** The first execution of a key throws an {@code Error}; the next returns. */
     ERROR_FIRST,
-    /** It throws a checked exception. */
-    CHECKED
+    /** The first execution of a key throws a checked exception; the next returns. */
+    CHECKED_FIRST
 }

@@ -36,7 +36,11 @@ public class Work {
             case HELD -> gates.pass(key);
             case UNCHECKED_FIRST -> failFirst(key);
             case ERROR_FIRST -> errFirst(key);
-            case CHECKED -> throw new CheckedFailure();
+            case CHECKED_FIRST -> {
+                if (failedOnce.add(key)) {
+                    throw new CheckedFailure();
+                }
+            }
         }
         return receipt(key, amount);
     }

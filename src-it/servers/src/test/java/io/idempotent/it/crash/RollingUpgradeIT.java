@@ -26,6 +26,7 @@ import io.idempotent.it.ordinary.OrdinaryCases;
 import io.idempotent.it.ordinary.OrdinaryCases.Sent;
 import io.idempotent.it.ordinary.OrdinaryFilters;
 import io.idempotent.it.ordinary.ResponseKind;
+import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Release;
@@ -84,7 +85,7 @@ class RollingUpgradeIT {
         List<String> oldColumns = strings(COLUMNS);
         shoppers.place(shoppers.newOrders(ORDERS_OF_EACH_KIND, oldest), oldest, oldest);
 
-        Node current = startWhileServing(oldest);
+        Node current = startWhileServing(oldest, "1.0");
         assertThat(strings(COLUMNS)).containsAll(oldColumns).contains("idempotency_reservation.fingerprint_by_name");
         shoppers.place(placed(), current);
 
@@ -115,6 +116,18 @@ class RollingUpgradeIT {
         for (Node old : oldNodes) {
             runOnceBehindAnOpaqueProvider(old, current);
         }
+    }
+
+    @Test
+    void lastReleaseAndCurrentNode_agreeAtTheNewestLevel() throws Exception {
+        Node old = start("1.3.0", Overlay.shop(Libraries.of(Release.named("1.3.0"))), DefaultsLevel.NEWEST);
+        Node current = startWhileServing(old, DefaultsLevel.NEWEST);
+
+        firstAtOneThenAtTheOther(old, current);
+        firstAtOneThenAtTheOther(current, old);
+        serveTogether();
+
+        assertOneEffectAndOneResponseEach();
     }
 
     /** Under a key expression, a record of the other node may count as another caller's, but never runs again. */
@@ -207,9 +220,9 @@ class RollingUpgradeIT {
     }
 
     /** The current node migrates the tables while the old one is writing to them. */
-    private Node startWhileServing(Node old) throws Exception {
+    private Node startWhileServing(Node old, String level) throws Exception {
         WebArchive war = Overlay.shop(Libraries.own());
-        CompletableFuture<Node> current = CompletableFuture.supplyAsync(() -> start("current", war, "1.0"));
+        CompletableFuture<Node> current = CompletableFuture.supplyAsync(() -> start("current", war, level));
         try {
             while (!current.isDone()) {
                 shoppers.place(shoppers.newOrders(1, old), old);

@@ -70,7 +70,6 @@ class SeveralDatasourcesIT {
     /** The lease never expires by itself, so that a busy machine changes nothing. */
     private final Map<String, String> environment = new HashMap<>(Map.of(
             "IDEMPOTENT_LEASE", "1h",
-            "IDEMPOTENT_SCHEMA", "create",
             "IDEMPOTENT_HTTP_ALLOW_ANONYMOUS", "true"));
 
     private static Pool pool(String name, TestDatabase database) {

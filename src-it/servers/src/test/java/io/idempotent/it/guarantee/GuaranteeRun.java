@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import io.idempotent.it.Covering;
 import io.idempotent.it.archive.Applications;
 import io.idempotent.it.archive.module.WithoutServices;
+import io.idempotent.it.guarantee.Combination.Rules;
 import io.idempotent.it.guarantee.Histories.Mappers;
 import io.idempotent.it.scenarios.callers.Rollback;
 import io.idempotent.it.scenarios.callers.Route;
@@ -77,10 +78,19 @@ final class GuaranteeRun {
     }
 
     /**
-     * Adds a WAR in which at most so many routes are checked. Those with XA have the defaults of 1.1, and the first of
-     * them checks as many rollbacks. The others check a few.
+     * Adds a WAR in which at most so many routes are checked. The first WAR with XA checks as many rollbacks.
+     * The others check a few.
      */
     void addRoutes(Pool pool, boolean inAutoCommit, int most, Mappers mappers) throws IOException {
+        addRoutes(pool, inAutoCommit, most, mappers, Rules.NEWEST);
+    }
+
+    /** Adds such a WAR with the defaults of 1.0, on a pool without XA. */
+    void addRoutesAtOldestLevel(Pool pool, int most, Mappers mappers) throws IOException {
+        addRoutes(pool.named("oldest-level"), false, most, mappers, Rules.LEVEL_1_0);
+    }
+
+    private void addRoutes(Pool pool, boolean inAutoCommit, int most, Mappers mappers, Rules rules) throws IOException {
         if (POOL.test(pool.name())) {
             Optional<XaBranches> branches = most == ALL ? XaBranches.on(pool) : Optional.empty();
             CommitBreaks breaks = new CommitBreaks(pool);
@@ -89,18 +99,18 @@ final class GuaranteeRun {
             branches.ifPresent(found -> builder.withSecondPool(server, found.second()));
             Deployment war = builder.withCallers(mappers)
                     .with(Map.of("idempotent.sql.auto-commit-reservation", String.valueOf(inAutoCommit)))
-                    .with(Map.of("idempotent.defaults", pool.isXa() ? "1.1" : "1.0"))
+                    .with(Map.of("idempotent.defaults", rules.setting()))
                     .write(pool.name(), READY);
             int rollbacks = pool.isXa() && !checksDefaults ? most : FEW;
             Check routes = both(
                     http -> routes(http, pool.isXa(), branches, most),
-                    http -> rollbacks(http, pool.isXa(), mappers, rollbacks));
+                    http -> rollbacks(http, rules == Rules.NEWEST, mappers, rollbacks));
             checks.put(
                     war, both(pool.isXa() ? withSaferDefaults(routes) : routes, http -> brokenCommits(http, breaks)));
         }
     }
 
-    /** Adds the routes of a program that was built with its runtime and its pool. It must have the defaults of 1.1. */
+    /** Adds the routes of a program that was built with its runtime and its pool. */
     void addRoutes(int most) {
         Check routes = both(
                 http -> routes(http, false, Optional.empty(), most), http -> rollbacks(http, true, Mappers.NONE, FEW));

@@ -110,6 +110,7 @@ class ServerGuaranteeIT {
         for (Pool pool : pools()) {
             run.addRoutes(pool, false, GuaranteeRun.ALL, Mappers.NONE);
         }
+        run.addRoutesAtOldestLevel(Pool.of(POSTGRESQL, false, true), GuaranteeRun.ALL, Mappers.NONE);
         run.addRoutes(Pool.of(POSTGRESQL, false, true).named("auto-commit"), true, SAMPLE, Mappers.GENERAL);
         run.addRoutes(
                 Pool.of(MARIADB, true, false).named("auto-commit"), true, SAMPLE, Mappers.GENERAL_AND_TRANSACTIONAL);
@@ -136,6 +137,7 @@ class ServerGuaranteeIT {
 
     private static void sample(GuaranteeRun run, Pool withoutXa) throws Exception {
         run.addRoutes(withoutXa, false, SAMPLE, Mappers.GENERAL);
+        run.addRoutesAtOldestLevel(Pool.of(POSTGRESQL, false, withoutXa.isOfServer()), SAMPLE, Mappers.GENERAL);
         run.addRoutes(Pool.of(MARIADB, true, false), false, SAMPLE, Mappers.NONE);
         run.assertNoBreach(Map.of());
     }
@@ -144,7 +146,6 @@ class ServerGuaranteeIT {
         run.addRoutes(2 * SAMPLE);
         try (RedisProcess redis = RedisProcess.started()) {
             Map<String, String> environment = new HashMap<>(settings);
-            environment.put("IDEMPOTENT_DEFAULTS", "1.1");
             environment.put("IDEMPOTENT_REDIS_ADDRESS", redis.address());
             environment.put("IDEMPOTENT_REDIS_TIMEOUT", "PT5S");
             environment.put("IDEMPOTENT_REDIS_MAX_DURABLE_TIMEOUT", "PT5S");

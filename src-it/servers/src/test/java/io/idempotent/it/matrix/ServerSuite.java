@@ -94,8 +94,9 @@ public abstract class ServerSuite implements Reported {
                 "PT5S",
                 "IDEMPOTENT_REDIS_MAX_DURABLE_TIMEOUT",
                 "PT5S",
-                "IDEMPOTENT_HTTP_REJECT_SUCCESS_AFTER_ROLLBACK",
-                "true",
+                // Several tests let a duplicate wait until it gets 409.
+                "IDEMPOTENT_HTTP_WAIT_LIMIT",
+                "PT0.5S",
                 "IDEMPOTENT_HTTP_OPERATORS_ROLE",
                 "tester");
         measured.start(() -> server.start(environment, applications.all()));
@@ -282,14 +283,14 @@ public abstract class ServerSuite implements Reported {
 
     @Test
     @Order(3)
-    @DisplayName("checked exception that commits")
+    @DisplayName("checked exception rolls back")
     void checkedException() {
         String key = fresh();
-        String path = "parameter/CHECKED/" + key + "?amount=1";
+        String path = "parameter/CHECKED_FIRST/" + key + "?amount=1";
 
         assertThat(http().call(path).statusCode()).isGreaterThanOrEqualTo(500);
-        assertEffects(key, 1);
-        assertProblem(http().call(path), 409, "failed");
+        assertEffects(key, 0);
+        assertThat(http().call(path).statusCode()).isEqualTo(200);
         assertEffects(key, 1);
     }
 
@@ -425,8 +426,11 @@ public abstract class ServerSuite implements Reported {
         assertEffects(failing, 1);
 
         String checked = fresh();
-        assertThat(http().call("enterprise/CHECKED/" + checked).statusCode()).isGreaterThanOrEqualTo(500);
-        assertProblem(http().call("enterprise/CHECKED/" + checked), 409, "failed");
+        assertThat(http().call("enterprise/CHECKED_FIRST/" + checked).statusCode())
+                .isGreaterThanOrEqualTo(500);
+        assertEffects(checked, 0);
+        assertThat(http().call("enterprise/CHECKED_FIRST/" + checked).statusCode())
+                .isEqualTo(200);
         assertEffects(checked, 1);
 
         String keyed = fresh();
@@ -669,7 +673,7 @@ public abstract class ServerSuite implements Reported {
         assertThat(server.log())
                 .containsPattern(
                         "Idempotent \\d\\S+ started with \\d\\d+ operations. Stores: (H2|Apache Derby) \\d.*; Redis at ")
-                .contains("idempotent.defaults=1.3 is recommended")
+                .doesNotContain("This application runs with the defaults of")
                 .doesNotContain("IDEMPOTENT-392")
                 .doesNotContainPattern("WELD-000411.*io\\.idempotent\\.(internal|jaxrs)");
         if (applications.hasSample()) {

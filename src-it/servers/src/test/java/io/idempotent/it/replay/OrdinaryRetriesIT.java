@@ -27,6 +27,7 @@ import io.idempotent.it.server.Http;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerUnderTest;
+import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Soak;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Runs the generated tests of ordinary retries and of hidden fields in real servers, with {@code idempotent.defaults=1.3}. */
+/** Runs the generated tests of ordinary retries and of hidden fields in real servers. */
 @Tag("slow")
 class OrdinaryRetriesIT {
     /** A soak test runs every case, and other runs take every fifth. */
@@ -106,7 +107,7 @@ class OrdinaryRetriesIT {
                 .flatMap(first -> cases.alterations(first, "bob"))
                 .isEmpty();
         assertThat(HiddenFieldCases.cases(STEP))
-                .flatMap(new HiddenFieldCases(client, "1.3")::breaches)
+                .flatMap(new HiddenFieldCases(client, DefaultsLevel.NEWEST)::breaches)
                 .isEmpty();
         return firsts;
     }
@@ -123,7 +124,6 @@ class OrdinaryRetriesIT {
 
     private static Map<String, String> environment(RedisProcess redis) {
         Map<String, String> settings = new HashMap<>(OrdinaryCases.SETTINGS);
-        settings.put("idempotent.defaults", "1.3");
         settings.put(HiddenFieldCases.CLAIM_SETTING, "CLAIMED");
         settings.put(
                 "idempotent.http.repeatable-providers",

@@ -10,7 +10,7 @@ public enum Ending {
     ROLLBACK_ONLY("setRollbackOnly, normal return"),
     COMMIT_FAILS("failure at commit"),
     OUTER_ROLLBACK("outer rollback after the method returned"),
-    CHECKED("checked exception that commits");
+    CHECKED("checked exception");
 
     private final String words;
 
