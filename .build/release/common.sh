@@ -9,7 +9,7 @@ fail() {
 require_programs() {
   local program
   for program in "$@"; do
-    command -v "$program" >/dev/null || fail "Install $program. CONTRIBUTING.md lists the packages under \"Release\"."
+    command -v "$program" >/dev/null || fail "Install $program. docs/internals/releasing.md lists the packages."
   done
 }
 
@@ -22,6 +22,11 @@ require_url_and_key() {
 # pom_value POM PATH prints the text at an XPath below <project>, or nothing.
 pom_value() {
   sed 's/ xmlns="[^"]*"//' "$1" | xmllint --nonet --xpath "normalize-space(/project/$2)" -
+}
+
+# files_with -e TEXT... prints the tracked files that have one of the texts, except those that describe earlier releases.
+files_with() {
+  git grep -IlzF "$@" -- ':!CHANGELOG.md' ':!src-it/releases/[0-9a-f]*/*' ':!*/src/test/golden/*/*'
 }
 
 sign() {
