@@ -51,8 +51,12 @@ class DdlInBatchesTest {
 
     @BeforeParameterizedClassInvocation
     static void start(TestDatabase database) {
-        application =
-                Application.start(database, Map.of("idempotent.datasource", "default"), Timer.class, Ledger.class);
+        // The manual prescribes this setting for items that run DDL.
+        application = Application.start(
+                database,
+                Map.of("idempotent.datasource", "default", "idempotent.sql.deferred-batch-completion", "false"),
+                Timer.class,
+                Ledger.class);
         application.execute(Ledger.table(database));
     }
 

@@ -143,7 +143,10 @@ class ProgrammaticCallsTest {
     @Test
     void checkedException_commitsOnlyUnderDontRollbackOn() throws Exception {
         String order = anyOrder();
-        var committing = named("committing").dontRollbackOn(Exception.class).build();
+        var committing = named("committing")
+                .transaction(TransactionBoundary.REQUIRED)
+                .dontRollbackOn(Exception.class)
+                .build();
         assertThatThrownBy(() -> book.key(order).call(() -> {
                     booked(order);
                     throw new Exception("no stock");

@@ -25,7 +25,7 @@ class CallsAfterAFailureTest {
 
     @ApplicationScoped
     static class Payouts {
-        @Transactional
+        @Transactional(dontRollbackOn = AccountClosed.class)
         @Idempotent(name = "payout", key = "#{number}", whenSucceeded = WhenSucceeded.REJECT)
         void pay(String number) throws AccountClosed {
             throw new AccountClosed();

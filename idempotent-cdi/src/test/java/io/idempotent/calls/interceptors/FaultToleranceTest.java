@@ -89,7 +89,7 @@ class FaultToleranceTest {
 
         assertThat(watch.outcomes()).containsExactly(Outcome.FREED);
         desk.retried(any, 0);
-        assertThat(desk.tries()).isEqualTo(5);
+        assertThat(desk.tries()).as("the tries of the next call").isOne();
     }
 
     @Test

@@ -33,6 +33,7 @@ import io.idempotent.calls.StagedDesk;
 import io.idempotent.internal.cdi.IdempotencyRuntime;
 import io.idempotent.internal.memory.MemoryStore;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OtherThread;
@@ -162,7 +163,14 @@ class UndeployTest {
         try (LogBook log = LogBook.open();
                 OtherThread other = new OtherThread()) {
             try (Application application = Application.start(
-                    Map.of("idempotent.store", "memory", "idempotent.shutdown-timeout", ""), Poller.class)) {
+                    Map.of(
+                            DefaultsLevel.SETTING,
+                            "1.0",
+                            "idempotent.store",
+                            "memory",
+                            "idempotent.shutdown-timeout",
+                            ""),
+                    Poller.class)) {
                 Poller poller = application.bean(Poller.class);
                 other.begins(() -> {
                     poller.poll(begun, ended);

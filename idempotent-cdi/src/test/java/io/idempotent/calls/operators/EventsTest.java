@@ -144,10 +144,10 @@ class EventsTest {
     void failures_thatRolledBack_committed_andWereListed() throws Exception {
         IllegalStateException rollingBack = new IllegalStateException();
         fails(rollingBack, () -> desk.book(on(throwing(rollingBack)), BigDecimal.ONE));
-        Exception committing = new Exception();
+        Exception committing = new CheckedBusinessException("committed");
         String committed = on(throwing(committing));
-        fails(committing, () -> desk.book(committed, BigDecimal.ONE));
-        assertThatThrownBy(() -> desk.book(committed, BigDecimal.ONE))
+        fails(committing, () -> desk.committingErrors(committed));
+        assertThatThrownBy(() -> desk.committingErrors(committed))
                 .hasFieldOrPropertyWithValue("refusal", Refusal.FAILED);
         CheckedBusinessException listed = new CheckedBusinessException("no");
         fails(listed, () -> desk.rejectable(on(throwing(listed))));

@@ -4,6 +4,7 @@ package io.idempotent.calls.scenarios;
 
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -38,6 +39,7 @@ class UseCasesTest {
     @BeforeAll
     void deploy() {
         deployed = StoreKind.TIERED.deploy(
+                Map.of("idempotent.max-waiting-calls", String.valueOf(READERS)),
                 Ledger.class,
                 Steps.class,
                 Systems.Erp.class,

@@ -44,7 +44,7 @@ class ManyWaitersTest {
     @BeforeEach
     void start() {
         redis = RedisProcess.started();
-        on = OnRedis.start(Map.of("idempotent.redis.address", redis.address()));
+        on = OnRedis.start(Map.of("idempotent.redis.address", redis.address(), "idempotent.max-waiting-calls", "256"));
         on.application().bean(Steps.class).on(order, () -> {
             entered.countDown();
             release.await();

@@ -115,7 +115,7 @@ class ReplayedResponsesTest {
 
         if (level.equals(DefaultsLevel.NEWEST)) {
             // Exact replay treats an unsent response of a running node like one whose filter has thrown.
-            assertThat(AbstractHttpTest.problem(retry)).isEqualTo("answer-gone");
+            assertThat(AbstractHttpTest.text(retry)).contains("answer-gone");
             return;
         }
         assertThat(AbstractHttpTest.isReplay(retry)).isTrue();

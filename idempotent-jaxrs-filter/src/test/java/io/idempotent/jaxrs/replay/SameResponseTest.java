@@ -20,6 +20,7 @@ import io.idempotent.jaxrs.fixtures.Bodies;
 import io.idempotent.jaxrs.fixtures.ResultLayers;
 import io.idempotent.jaxrs.fixtures.Results;
 import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.ServerSettings;
 import io.idempotent.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -157,6 +158,7 @@ class SameResponseTest extends AbstractHttpTest {
     /** As a duplicate finds it that has waited for the method, and comes before the layers have seen the first response. */
     @ParameterizedTest
     @ValueSource(strings = {"object", "generic", "headers"})
+    @ServerSettings(ServerSettings.DECLARED_PROVIDERS)
     void responseThatWasNotSentYet_getsTheLayersOfItsType(String path) throws Exception {
         String shown = text(sent("POST", "results/" + path, "shown", "items"));
         send(post(
@@ -189,6 +191,7 @@ class SameResponseTest extends AbstractHttpTest {
 
     /** The effect has committed: only its response was lost on the way. */
     @Test
+    @ServerSettings(ServerSettings.DECLARED_PROVIDERS)
     void filterThatFails_doesNotMakeItRunTwice() throws Exception {
         long before = effects("results");
         ResultLayers.FAILS.set(true);

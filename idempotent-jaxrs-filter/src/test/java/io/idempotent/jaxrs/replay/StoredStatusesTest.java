@@ -214,20 +214,6 @@ class StoredStatusesTest extends AbstractHttpTest {
     @ValueSource(strings = {"suspended", "stage"})
     @ServerSettings({ServerSettings.SHORT_WAIT, ServerSettings.DECLARED_PROVIDERS})
     void clientThatHangsUp_changesNothing(String path) throws Exception {
-        HttpResponse<byte[]> retry = retryAfterHangingUp(path);
-
-        assertThat(retry.statusCode()).isEqualTo(201);
-        assertThat(isReplay(retry)).isTrue();
-    }
-
-    /** Jersey runs no filter for this response, so the library cannot know what an opaque one would have hidden. */
-    @Test
-    @Tag("one-runtime")
-    void clientThatHangsUp_behindAnOpaqueProvider_getsAnswerGone() throws Exception {
-        assertThat(problem(retryAfterHangingUp("suspended"))).isEqualTo("answer-gone");
-    }
-
-    private static HttpResponse<byte[]> retryAfterHangingUp(String path) throws Exception {
         redis.command("FLUSHALL");
         long before = effects("counting");
         StatusResource.work = new CountDownLatch(1);
@@ -247,6 +233,21 @@ class StoredStatusesTest extends AbstractHttpTest {
 
         assertThat(problem(during)).isEqualTo("in-progress");
         assertThat(effects("counting")).isEqualTo(before + 1);
-        return retry;
+        assertThat(retry.statusCode()).isEqualTo(201);
+        assertThat(isReplay(retry)).isTrue();
+    }
+
+    /** The late response passes no filter, so the library cannot know what an opaque one would have hidden. */
+    @Test
+    @Tag("slow")
+    void workThatOutlivesItsTimeout_behindAnOpaqueProvider_isDoneAndGone() throws Exception {
+        long before = effects("counting");
+        StatusResource.work = new CountDownLatch(1);
+
+        assertThat(sent("suspended", "opaque").statusCode()).isEqualTo(503);
+        StatusResource.work.countDown();
+
+        assertThat(problem(afterwards(() -> sent("suspended", "opaque")))).isEqualTo("answer-gone");
+        assertThat(effects("counting")).isEqualTo(before + 1);
     }
 }

@@ -3,8 +3,6 @@
 package io.idempotent.testing;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -29,9 +27,8 @@ public final class Dashboards {
     /** Asserts that each queried metric has a sample with the labels of its query, and that the buckets are there. */
     public static void assertServedBy(String scraped) throws IOException {
         for (String file : List.of("grafana.json", "alerts.yml")) {
-            List<MatchResult> queries = QUERY.matcher(Files.readString(Path.of("..", "docs", file)))
-                    .results()
-                    .toList();
+            List<MatchResult> queries =
+                    QUERY.matcher(Page.source("docs/" + file)).results().toList();
             assertFalse(queries.isEmpty(), file);
             for (MatchResult query : queries) {
                 assertAsksForBothUnits(query.group());

@@ -25,7 +25,9 @@ public final class Doclint {
         List<Path> sources = new ArrayList<>();
         for (String name : packages) {
             try (Stream<Path> files = Files.list(Path.of("src/main/java", name.replace('.', '/')))) {
-                files.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
+                // StoreContract is a JUnit class, whose helpers need no Javadoc.
+                files.filter(file -> file.toString().endsWith(".java") && !file.endsWith("StoreContract.java"))
+                        .forEach(sources::add);
             }
         }
         if (sources.size() <= 3) {

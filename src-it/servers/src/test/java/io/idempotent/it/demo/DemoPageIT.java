@@ -9,28 +9,34 @@ import jakarta.json.JsonString;
 
 import io.idempotent.it.Installation;
 import io.idempotent.it.SampleClient.Method;
-import io.idempotent.it.SharedInstallation;
 import io.idempotent.it.browser.WithBrowser;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The page of the demonstration, as a visitor uses it. */
-@ExtendWith(SharedInstallation.class)
-@ResourceLock(SharedInstallation.NAME)
 @Tag("slow")
 class DemoPageIT extends WithBrowser {
     private static final Plan PLAN = new Plan("page", ARE_PICTURES_WANTED ? 200 : 20, 5);
 
+    /** It is not the shared one, because the visitor places orders and kills processes. */
+    @AutoClose
+    private static Installation installation;
+
     private DemoPage stage;
 
+    @BeforeAll
+    static void install() {
+        installation = Installation.start("demo-page");
+    }
+
     @BeforeEach
-    void open(Installation installation) {
+    void open() {
         stage = new DemoPage(PLAN);
         browser.open(stage.address(), "document.querySelector('#phase').textContent.includes('starting')");
         stage.open(installation);
@@ -42,7 +48,7 @@ class DemoPageIT extends WithBrowser {
     }
 
     @Test
-    void whatIsDoneToBothMethods_isSeenInTheBooks(Installation installation) throws Exception {
+    void whatIsDoneToBothMethods_isSeenInTheBooks() throws Exception {
         for (Method method : List.of(Method.UNGUARDED, Method.GUARDED)) {
             PaymentChannel channel = new PaymentChannel(installation.desk(), method, PLAN);
             stage.show(method, channel.progress());

@@ -78,8 +78,9 @@ public class EjbJobs {
         joining.run(node, timer, () -> TickLog.run(transaction, next(timer)));
     }
 
+    /** The lease outlasts the pause. Otherwise the retry could fail in the outage, and Payara would delete the timer. */
     @Schedule(info = "slow", hour = "*", minute = "*", second = "*/2", persistent = false)
-    @Idempotent(name = "slow", period = "schedule", lease = "10s")
+    @Idempotent(name = "slow", period = "schedule", lease = "20s")
     public void slow(Timer timer) {
         TickLog.run(transaction, next(timer));
         try {

@@ -20,6 +20,7 @@ import io.idempotent.it.archive.Applications;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.testing.Dashboards;
+import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Jdk;
 import org.assertj.core.api.SoftAssertions;
@@ -55,26 +56,38 @@ class QuarkusIT extends ServerSuite {
     @Order(6)
     @DisplayName("same responses with Jackson")
     void sameResponsesWithJackson() {
+        assertSameResponsesWithJackson(DefaultsLevel.NEWEST);
+        assertSameResponsesWithJackson("1.0");
+    }
+
+    private void assertSameResponsesWithJackson(String level) {
         String[] methods = {"secured", "list", "response", "rest", "mapper"};
         try (QuarkusServer jackson = new QuarkusServer("Quarkus Jackson", Jdk.from(17), "jackson")) {
             jackson.start(
-                    Map.of("IDEMPOTENT_REDIS_ADDRESS", redis().address(), "IDEMPOTENT_REDIS_TIMEOUT", "PT5S"),
+                    Map.of(
+                            "IDEMPOTENT_DEFAULTS",
+                            level,
+                            "IDEMPOTENT_REDIS_ADDRESS",
+                            redis().address(),
+                            "IDEMPOTENT_REDIS_TIMEOUT",
+                            "PT5S"),
                     Applications.program().all());
             Http http = new Http(jackson.address(Applications.program().scenarios()));
 
             assertThat(jackson.log()).contains("IDEMPOTENT-480 net.gateway.Redactions$Blanking");
-            ResponseComparison declared = new ResponseComparison(http, "declared", List.of("optional", "argument"));
+            ResponseComparison declared =
+                    new ResponseComparison(http, level, "declared", List.of("optional", "argument"));
             assertAll(
-                    () -> ResponseComparison.assertStandardShapes(http),
+                    () -> ResponseComparison.assertStandardShapes(http, level),
                     () -> declared.assertSame(true, "created"),
                     () -> declared.assertRetries("created"),
-                    () -> new ResponseComparison(http, "jackson", ResponseComparison.KEY_TYPES)
+                    () -> new ResponseComparison(http, level, "jackson", ResponseComparison.KEY_TYPES)
                             .assertSame(true, methods),
-                    () -> new ResponseComparison(http, "annotated", ResponseComparison.KEY_TYPES)
+                    () -> new ResponseComparison(http, level, "annotated", ResponseComparison.KEY_TYPES)
                             .assertSame(true, "response", "view", "custom"),
-                    () -> new ResponseComparison(http, "class-view", ResponseComparison.KEY_TYPES)
+                    () -> new ResponseComparison(http, level, "class-view", ResponseComparison.KEY_TYPES)
                             .assertSame(true, "entity", "response"),
-                    () -> new ResponseComparison(http, "uni", List.of("header", "optional", "token", "argument"))
+                    () -> new ResponseComparison(http, level, "uni", List.of("header", "optional", "token", "argument"))
                             .assertSame(true, methods));
         }
     }

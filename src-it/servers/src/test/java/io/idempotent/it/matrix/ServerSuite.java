@@ -27,6 +27,7 @@ import io.idempotent.it.browser.Console;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.ServerUnderTest;
+import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
@@ -185,7 +186,7 @@ public abstract class ServerSuite implements Reported {
     @Order(3)
     @DisplayName("same responses as without the annotation")
     void sameResponses() {
-        ResponseComparison.assertStandardShapes(http());
+        ResponseComparison.assertStandardShapes(http(), DefaultsLevel.NEWEST);
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.jboss.shrinkwrap.api.Filters;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.Asset;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
-import org.jboss.shrinkwrap.api.exporter.ZipStoredExporter;
+import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 import org.jboss.shrinkwrap.api.importer.ExplodedImporter;
 import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
@@ -47,9 +47,8 @@ public final class TestArchives {
         return war.merge(read(source), "WEB-INF/classes", Filters.include(paths));
     }
 
-    /** Writes the archive without compression, because most of its bytes are jars. */
     public static Path write(Archive<?> archive, Path file) {
-        archive.as(ZipStoredExporter.class).exportTo(file.toFile(), true);
+        archive.as(ZipExporter.class).exportTo(file.toFile(), true);
         return file;
     }
 }
