@@ -315,8 +315,7 @@ public @interface Idempotent {
      * <p>The method may run longer than its lease. While the method runs, the library renews the lease after about a
      * third of this time.
      *
-     * @return a duration from 1 second to 1 day. The default is 30 seconds, unless {@code idempotent.lease} is set. A
-     *     shorter {@link #retention()} lowers the default
+     * @return a duration from 1 second to 1 day. The default is 30 seconds, unless {@code idempotent.lease} is set
      */
     @Nonbinding
     String lease() default "";
@@ -336,7 +335,7 @@ public @interface Idempotent {
      * Sets how long the library retains the record of a finished call. A duplicate that arrives after this time runs
      * the method again, so choose a time that is longer than any sender keeps retrying.
      *
-     * @return at least 1 second, and at least the {@link #lease()} if that is set. The default is 7 days in a database
+     * @return at least 1 second. The default is 7 days in a database
      *     ({@code idempotent.sql.retention}), and otherwise 1 day ({@code idempotent.redis.retention})
      */
     @Nonbinding

@@ -236,7 +236,7 @@ public final class OperationBuilder<T> {
     /**
      * Sets how long the record of a finished call is retained.
      *
-     * @param retention at least 1 second, and at least the lease if that is set; by default 7 days in a database, and
+     * @param retention at least 1 second; by default 7 days in a database, and
      *     otherwise 1 day
      * @return a builder with this option
      */

@@ -86,10 +86,7 @@ class ProgramFaultsTest {
         assertThat(of(DurationsOutOfRange.class))
                 .containsExactly(
                         problem(104, place, "'lease' is 500ms, but must be from 1s to 1d"),
-                        problem(
-                                104,
-                                place,
-                                "'retention' is 200ms, but must be from 500ms to 3650d; the lease sets the lower bound"),
+                        problem(104, place, "'retention' is 200ms, but must be from 1s to 3650d"),
                         problem(
                                 104,
                                 place,
@@ -107,10 +104,7 @@ class ProgramFaultsTest {
         assertThat(of(EndlessDurations.class))
                 .containsExactly(
                         problem(104, place, "'lease' is 86400001ms, but must be from 1s to 1d"),
-                        problem(
-                                104,
-                                place,
-                                "'retention' is 100000d, but must be from 86400001ms to 3650d; the lease sets the lower bound"),
+                        problem(104, place, "'retention' is 100000d, but must be from 1s to 3650d"),
                         problem(
                                 104,
                                 place,

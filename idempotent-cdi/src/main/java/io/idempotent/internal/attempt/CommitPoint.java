@@ -248,6 +248,9 @@ public final class CommitPoint {
                     // Nothing is written. The attempt ends when the transaction ends.
                 }
             }
+            if (step == CommitStep.WRITE_RESULT || step == CommitStep.WRITE_FAILURE) {
+                LateCommit.watch(attempt, transaction);
+            }
         });
     }
 

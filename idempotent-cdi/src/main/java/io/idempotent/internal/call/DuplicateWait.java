@@ -6,6 +6,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.idempotent.WhenInProgress;
 import io.idempotent.internal.attempt.CommitPoint;
@@ -13,6 +14,7 @@ import io.idempotent.internal.attempt.RunningCalls;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.outcome.OutcomeWithResponse;
 import io.idempotent.internal.state.Transaction;
+import io.idempotent.internal.store.RecordWatch;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Owner;
@@ -42,6 +44,20 @@ final class DuplicateWait {
         this.running = running;
     }
 
+    /** Asks for a key so that a call which waits gets the first call's result, however long its commit takes. */
+    static <T> T despiteSlowCommit(Call call, Supplier<T> asking) {
+        return watchOfShortRetention(call)
+                .map(watch -> watch.awaiting(call.digest(), asking))
+                .orElseGet(asking);
+    }
+
+    private static Optional<RecordWatch> watchOfShortRetention(Call call) {
+        return call.definition().whenInProgress() == WhenInProgress.WAIT
+                        && call.definition().hasShortRetention()
+                ? RecordWatch.of(call.operation().store())
+                : Optional.empty();
+    }
+
     /**
      * Waits if the reply {@code first} to a reservation shows a call that is worth waiting for. Returns the store's last
      * reply, which is {@code first} if there was no wait.
@@ -51,6 +67,11 @@ final class DuplicateWait {
             return waitsInTransaction(call, first)
                     ? awaitIn(transaction.get(), call, first, false, released -> store.reserveAgain(call, askedAt))
                     : first;
+        }
+        if (first instanceof Acquisition.InProgress) {
+            // That reply may come from Redis. The database must be read before the first call commits, or its result
+            // would look like an old one.
+            watchOfShortRetention(call).ifPresent(watch -> watch.read(call.reservation(Owner.fresh())));
         }
         return waitLimit(call, first)
                 .filter(any -> !wouldWaitForItself(call))

@@ -136,9 +136,11 @@ final class Gate {
         // not acquire the key.
         Owner owner = held.map(attempt -> attempt.hold().owner()).orElseGet(Owner::fresh);
         boolean mayWait = entry != Entry.BATCH_ITEM || transaction.isEmpty();
-        return joins && entry != Entry.RESERVING_CALL && call.operation().recordsInTransaction()
-                ? claim(call, transaction.get(), owner, mayWait)
-                : reserve(call, transaction, owner, mayWait);
+        return DuplicateWait.despiteSlowCommit(
+                call,
+                () -> joins && entry != Entry.RESERVING_CALL && call.operation().recordsInTransaction()
+                        ? claim(call, transaction.get(), owner, mayWait)
+                        : reserve(call, transaction, owner, mayWait));
     }
 
     /** Reserves the key with a lease. The reservation is stored before the method runs, and survives its rollback. */

@@ -55,7 +55,9 @@ final class CallFactory {
     Call call(Operation operation, @Nullable Object[] arguments) {
         return call(
                 operation,
-                operation.keys().read(operation.name(), operation.definition().type(), arguments));
+                operation
+                        .keys()
+                        .read(operation.name(), operation.definition().type(), arguments, operation.warnings()::once));
     }
 
     Call call(Operation operation, CallKey key) {

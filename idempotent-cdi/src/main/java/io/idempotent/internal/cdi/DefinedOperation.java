@@ -14,6 +14,7 @@ import java.util.function.Function;
 import io.idempotent.CallResult;
 import io.idempotent.CallResult.Status;
 import io.idempotent.IdempotentOperation;
+import io.idempotent.KeyPart;
 import io.idempotent.KeyedCall;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.attempt.Attempt;
@@ -21,6 +22,7 @@ import io.idempotent.internal.attempt.CommitCheck;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.call.CallDriver.Invocation;
 import io.idempotent.internal.call.SyncDriver;
+import io.idempotent.internal.deployment.ContentKeyCheck;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.operation.Operation;
@@ -125,10 +127,16 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
         }
 
         Call identified() {
+            for (Object part : key) {
+                if (part instanceof KeyPart described && described.isContent()) {
+                    ContentKeyCheck.checkRetention(operation.definition(), operation.warnings()::once);
+                }
+            }
             Call call = runtime.callFactory()
                     .call(
                             operation,
-                            KeyTemplate.ofValues(name(), operation.definition().type(), key, payload));
+                            KeyTemplate.ofValues(
+                                    name(), operation.definition().type(), key, payload, operation.warnings()::once));
             // If the call has no tenant, but the thread that called key(...) had one, the tenant was probably lost, so
             // check for that. Two different tenants are allowed, because an application may run one KeyedCall for each
             // tenant in turn.

@@ -193,7 +193,8 @@ public final class MethodCheck {
     private void keys() {
         if (!definition.isForRequests()) {
             KeyCompiler compiler = compiler(method);
-            KeyTemplate keys = keys(compiler, definition);
+            KeyTemplate keys = keys(compiler, definition).withRequestBody(ContentKeyCheck.requestBody(method));
+            ContentKeyCheck.check(method, definition, keys, (id, text) -> check.warnIf(true, id, text));
             CollisionWarnings.checkTypes(keys, (id, text) -> check.warnIf(true, id, text));
             FireTimeCheck.check(method, definition, keys, check);
             check.report(compiler.problems());
@@ -206,7 +207,9 @@ public final class MethodCheck {
 
     /** Returns the template that builds the key from the method's arguments. The method must have passed the checks. */
     public static KeyTemplate keys(BeanMethod method, Definition definition) {
-        return definition.isForRequests() ? KeyTemplate.none() : keys(compiler(method), definition);
+        return definition.isForRequests()
+                ? KeyTemplate.none()
+                : keys(compiler(method), definition).withRequestBody(ContentKeyCheck.requestBody(method));
     }
 
     private static KeyTemplate keys(KeyCompiler compiler, Definition definition) {

@@ -35,7 +35,9 @@ record Advice(Suggestions suggestions) {
         List<String> paths = options.isContent() ? whole : keyPaths(text);
         String byContent = whole.stream()
                 .filter(path -> !options.isContent() && !isValid(path, true))
-                .map(path -> "use #{content(" + path + ")} if calls with equal content are duplicates, or ")
+                .map(path -> "use #{content(" + path
+                        + ")} with includePrincipal = true, retention = \"5s\", whenInProgress = WAIT and"
+                        + " waitLimit = \"20s\" against a double click, or ")
                 .findFirst()
                 .orElse("");
         return byContent

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 import io.idempotent.KeyInvalidException;
@@ -17,6 +18,7 @@ import io.idempotent.internal.key.KeyTemplate.Argument;
 import io.idempotent.internal.key.KeyTemplate.CallKey;
 import io.idempotent.internal.key.KeyTemplate.Constant;
 import io.idempotent.internal.key.KeyTemplate.Part;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.JdkClasses;
 import io.idempotent.internal.types.UnusableValueException;
@@ -41,8 +43,17 @@ final class CallKeyReader {
     private final List<Argument> missingParts = new ArrayList<>();
     private final List<String> variants = new ArrayList<>();
     private final KeyType type;
+    private final ContentParts contents;
+    private final BiConsumer<Message, String> warnings;
 
-    CallKeyReader(String operation, KeyType type, List<CollisionRisk> ofTemplate) {
+    CallKeyReader(
+            String operation,
+            KeyType type,
+            List<CollisionRisk> ofTemplate,
+            ContentParts contents,
+            BiConsumer<Message, String> warnings) {
+        this.contents = contents;
+        this.warnings = warnings;
         risks.addAll(ofTemplate);
         this.type = type;
         this.operation = operation;
@@ -66,7 +77,7 @@ final class CallKeyReader {
                 try {
                     addArgument(argument, arguments[argument.index()]);
                 } catch (RuntimeException failure) {
-                    throw argument.rejection(operation, failure);
+                    throw rejection(argument, failure);
                 }
             } else {
                 append(((Constant) part).value());
@@ -81,7 +92,7 @@ final class CallKeyReader {
                             || CanonicalForms.bare(value) == null
                             || part.path().isUnset(argument)
                     ? CanonicalValue.ABSENT
-                    : PayloadForms.ofContent(value);
+                    : PayloadForms.ofContent(value, met -> contents.checkValue(part, met, warnings));
             values.add(new Value(part, part.type(), hash));
             append(hash);
             return;
@@ -235,7 +246,7 @@ final class CallKeyReader {
             }
             return PayloadForms.of(value, part.label(), risks);
         } catch (RuntimeException failure) {
-            throw part.rejection(operation, failure);
+            throw rejection(part, failure);
         }
     }
 
@@ -277,5 +288,16 @@ final class CallKeyReader {
                 risks.add(new CollisionRisk.Zero(number.source().label()));
             }
         }
+    }
+
+    /** An HTTP client gets only a general text, and cannot correct a class anyway. So the log tells the developer. */
+    private RuntimeException rejection(Argument part, RuntimeException failure) {
+        if (failure instanceof UnusableValueException.OfClass) {
+            warnings.accept(
+                    Message.UNHASHABLE_CLASS,
+                    "calls are rejected, because " + part.label() + " " + failure.getMessage()
+                            + ". An injected bean is a proxy, so copy its values into a record");
+        }
+        return part.rejection(operation, failure);
     }
 }

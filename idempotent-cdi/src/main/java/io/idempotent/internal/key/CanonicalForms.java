@@ -189,7 +189,7 @@ final class CanonicalForms {
     static CanonicalValue single(Object value) {
         return find(value)
                 .or(() -> FileValues.ofKey(value))
-                .orElseThrow(() -> new UnusableValueException(rejectionMessage(value.getClass())));
+                .orElseThrow(() -> new UnusableValueException.OfClass(rejectionMessage(value.getClass())));
     }
 
     /**

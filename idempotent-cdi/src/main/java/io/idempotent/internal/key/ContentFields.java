@@ -40,7 +40,7 @@ final class ContentFields {
     /** Returns an object's fields by name. For a map or collection, these are the fields beside its elements. */
     static Map<String, @Nullable Object> values(Object owner) {
         PROBLEM.get(owner.getClass()).ifPresent(problem -> {
-            throw new UnusableValueException(problem);
+            throw new UnusableValueException.OfClass(problem);
         });
         Map<String, @Nullable Object> values = new TreeMap<>();
         for (Field field : FIELDS.get(owner.getClass())) {

@@ -5,12 +5,15 @@ package io.idempotent.internal.key;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.KeyInvalidException;
 import io.idempotent.KeyPart;
 import io.idempotent.KeyType;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.types.UnusableValueException;
 import io.idempotent.spi.Fingerprint;
@@ -24,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeyTemplate {
     private static final Pattern EXPRESSION = Pattern.compile("[#$]\\{[^{}]+}");
     private static final String OF_PAYLOAD = " of the payload";
+    private static final BiConsumer<Message, String> NO_WARNINGS = (message, text) -> {};
     private static final KeyTemplate NONE = new KeyTemplate(List.of(), List.of(), List.of());
 
     private final List<List<Part>> key;
@@ -32,7 +36,16 @@ public final class KeyTemplate {
     /** The risks that every call has, whatever its arguments are. */
     private final List<CollisionRisk> risks;
 
+    /** Tells by its index whether a parameter is the body of an HTTP request. */
+    private final IntPredicate isRequestBody;
+
     KeyTemplate(List<List<Part>> key, List<Part> payload, List<CollisionRisk> risks) {
+        this(key, payload, risks, parameter -> false);
+    }
+
+    private KeyTemplate(
+            List<List<Part>> key, List<Part> payload, List<CollisionRisk> risks, IntPredicate isRequestBody) {
+        this.isRequestBody = isRequestBody;
         this.risks = risks;
         this.key = key;
         this.payload = payload;
@@ -128,12 +141,31 @@ public final class KeyTemplate {
      * part gives a {@linkplain CallKey#isMissing missing} key instead of an exception.
      */
     public CallKey read(String operation, KeyType type, @Nullable Object[] arguments) {
-        return read(operation, type, arguments, arguments);
+        return read(operation, type, arguments, NO_WARNINGS);
+    }
+
+    /** Also reports the classes of the arguments that do not suit the key. */
+    public CallKey read(
+            String operation, KeyType type, @Nullable Object[] arguments, BiConsumer<Message, String> warnings) {
+        return read(operation, type, arguments, arguments, warnings);
+    }
+
+    /** Returns this template for a resource method, whose parameters at these indexes are the request's body. */
+    public KeyTemplate withRequestBody(List<Integer> parameters) {
+        return new KeyTemplate(key, payload, risks, parameters::contains);
+    }
+
+    boolean isRequestBody(Argument part) {
+        return isRequestBody.test(part.index());
     }
 
     private CallKey read(
-            String operation, KeyType type, @Nullable Object[] keyArguments, @Nullable Object[] payloadArguments) {
-        CallKeyReader reader = new CallKeyReader(operation, type, risks);
+            String operation,
+            KeyType type,
+            @Nullable Object[] keyArguments,
+            @Nullable Object[] payloadArguments,
+            BiConsumer<Message, String> warnings) {
+        CallKeyReader reader = new CallKeyReader(operation, type, risks, new ContentParts(this), warnings);
         for (List<Part> template : key) {
             reader.add(template, keyArguments);
         }
@@ -158,6 +190,16 @@ public final class KeyTemplate {
      * key part gives a {@linkplain CallKey#isMissing missing} key instead of an exception.
      */
     public static CallKey ofValues(String operation, KeyType type, @Nullable Object[] key, @Nullable Object[] payload) {
+        return ofValues(operation, type, key, payload, NO_WARNINGS);
+    }
+
+    /** Also reports the classes of the values that do not suit the key. */
+    public static CallKey ofValues(
+            String operation,
+            KeyType type,
+            @Nullable Object[] key,
+            @Nullable Object[] payload,
+            BiConsumer<Message, String> warnings) {
         if (key.length == 0) {
             if (type == KeyType.OPTIONAL_PARAM) {
                 return CallKey.MISSING;
@@ -171,7 +213,7 @@ public final class KeyTemplate {
             values[i] = key[i] instanceof KeyPart part ? part.value() : key[i];
         }
         return new KeyTemplate(parts, given(operation, payload, false), List.of())
-                .read(operation, type, values, payload);
+                .read(operation, type, values, payload, warnings);
     }
 
     private static List<Part> given(String operation, @Nullable Object[] values, boolean isKey) {

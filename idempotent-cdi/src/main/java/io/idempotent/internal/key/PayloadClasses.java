@@ -134,7 +134,8 @@ final class PayloadClasses {
     static Map<String, @Nullable Object> values(Object owner, Set<String> omitted) {
         Map<String, @Nullable Object> values = new HashMap<>();
         fields(owner.getClass())
-                .orElseThrow(() -> new UnusableValueException(CanonicalForms.rejectionMessage(owner.getClass())))
+                .orElseThrow(
+                        () -> new UnusableValueException.OfClass(CanonicalForms.rejectionMessage(owner.getClass())))
                 .forEach((name, field) -> {
                     if (!omitted.contains(name)) {
                         values.put(name, value(owner, name, field));

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.types.JdkClasses;
@@ -44,6 +45,7 @@ final class PayloadForms {
     private static final String TYPE = "";
 
     private final Rules rules;
+    private final Set<Class<?>> contentClasses = new LinkedHashSet<>();
 
     /** The risks that were found. A set, because each element of a long list has the same ones. */
     private final Set<CollisionRisk> risks = new LinkedHashSet<>();
@@ -130,8 +132,10 @@ final class PayloadForms {
      * Returns the key part for a value that is declared with {@code content(...)}. The part is a string, so that an
      * operator can search for the key text that a record shows.
      */
-    static CanonicalValue ofContent(Object value) {
-        CanonicalValue form = new PayloadForms(Rules.CONTENT).of(value, new Position("", 0, true));
+    static CanonicalValue ofContent(Object value, Consumer<Class<?>> classes) {
+        PayloadForms forms = new PayloadForms(Rules.CONTENT);
+        CanonicalValue form = forms.of(value, new Position("", 0, true));
+        forms.contentClasses.forEach(classes);
         return CanonicalValue.text("sha256:"
                 + HexFormat.of().formatHex(DigestEncoder.encoded(List.of(form)).sha256()));
     }
@@ -159,6 +163,7 @@ final class PayloadForms {
             return rules == Rules.CONTENT && value != null ? new CanonicalValue('0', "empty") : CanonicalValue.ABSENT;
         }
         if (rules == Rules.CONTENT) {
+            contentClasses.add(bare.getClass());
             return content(bare, position);
         }
         if (bare instanceof Enum<?> constant) {

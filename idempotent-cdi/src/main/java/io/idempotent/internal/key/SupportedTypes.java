@@ -47,6 +47,14 @@ final class SupportedTypes {
         return DeclaredTypes.hierarchy(type).stream().anyMatch(each -> matches(OF_CONTAINER, each));
     }
 
+    /** Returns whether a type is a way to reach a container or a service, rather than a value that a user can submit. */
+    static boolean isContext(Type declared) {
+        Class<?> type = DeclaredTypes.raw(declared);
+        return !isLeaf(type)
+                && !type.getPackageName().equals("jakarta.json")
+                && (isContainerObject(type) || matches(STANDARD, type) || isOpenInterface(declared));
+    }
+
     private static boolean matches(Pattern names, Class<?> type) {
         return names.matcher(type.getName()).matches();
     }

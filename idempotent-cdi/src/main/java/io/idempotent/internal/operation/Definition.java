@@ -53,6 +53,7 @@ import io.idempotent.spi.Binding;
  * @param acknowledgeInDoubt the HTTP status that a retry gets while nobody knows whether the first call took effect;
  *     empty if the retry is rejected
  * @param retention how long a record is retained; with a period, this time counts from the start of a run
+ * @param isRetentionDeclared whether the application has chosen the retention for this operation
  * @param isOnMethod whether the method itself is annotated, not only its class
  */
 public record Definition(
@@ -81,6 +82,7 @@ public record Definition(
         Duration lease,
         Duration maximumHold,
         Duration retention,
+        boolean isRetentionDeclared,
         Optional<Period> period,
         boolean isOnMethod) {
 
@@ -96,6 +98,7 @@ public record Definition(
     private static final Duration WAIT_LIMIT = Duration.ofSeconds(2);
 
     private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Duration SHORT_RETENTION = Duration.ofMinutes(5);
     private static final Duration DAY = Duration.ofDays(1);
     private static final Duration TEN_YEARS = Duration.ofDays(3650);
 
@@ -167,6 +170,11 @@ public record Definition(
         return period.isPresent();
     }
 
+    /** Returns whether the retention could run out between the end of the method and the end of its commit. */
+    public boolean hasShortRetention() {
+        return !hasPeriod() && whenSucceeded != WhenSucceeded.RUN_AGAIN && retention.compareTo(SHORT_RETENTION) < 0;
+    }
+
     /** Returns whether the operation is a job with {@code period = "schedule"}, which runs once per tick of its timer. */
     public boolean followsSchedule() {
         return period.filter(Period.OfSchedule.class::isInstance).isPresent();
@@ -194,25 +202,20 @@ public record Definition(
             DeprecatedSettings defaults = settings.deprecated();
             Duration fullLease = duration("lease", declared.lease(), settings.lease(), SECOND, DAY, "");
             Optional<Period> period = period(declared);
-            boolean setsLease = !override("lease").orElse(declared.lease()).isEmpty();
             Duration retention = period.map(Reader::retention)
-                    .orElseGet(() -> duration(
-                            "retention",
-                            declared.retention(),
-                            defaultRetention,
-                            setsLease ? fullLease : SECOND,
-                            TEN_YEARS,
-                            setsLease ? LEASE_IS_LEAST : ""));
-            // A short retention shortens the default lease. It does not shorten a duplicate's wait, which must be able
-            // to outlast a slow method.
-            Duration lease = setsLease || period.isPresent() ? fullLease : shorter(fullLease, retention);
+                    .orElseGet(
+                            () -> duration("retention", declared.retention(), defaultRetention, SECOND, TEN_YEARS, ""));
+            // Release 1.3.0 accepts a maximumHold between a short retention and the default lease. That value then
+            // limits the lease.
+            boolean hasFixedLease = period.isPresent() || isSet("lease", declared.lease());
             Duration maximumHold = duration(
                     "maximumHold",
                     declared.maximumHold(),
-                    Durations.longer(defaults.maximumHold().orElse(period.isPresent() ? DAY : MAXIMUM_HOLD), lease),
-                    lease,
+                    Durations.longer(defaults.maximumHold().orElse(period.isPresent() ? DAY : MAXIMUM_HOLD), fullLease),
+                    hasFixedLease ? fullLease : shorter(fullLease, retention),
                     TEN_YEARS,
                     LEASE_IS_LEAST);
+            Duration lease = hasFixedLease ? fullLease : shorter(fullLease, maximumHold);
             Duration retryAfter = duration(
                     "retryAfter", declared.retryAfter(), defaults.retryAfter().orElse(SECOND), SECOND, DAY, "");
             WhenSucceeded whenSucceeded = choice("whenSucceeded", declared.whenSucceeded());
@@ -261,6 +264,7 @@ public record Definition(
                     lease,
                     maximumHold,
                     retention,
+                    period.isPresent() || isSet("retention", declared.retention()),
                     period,
                     isOnMethod);
         }
@@ -274,7 +278,7 @@ public record Definition(
                 }
                 return Optional.empty();
             }
-            if (!override("retention").orElse(declared.retention()).isEmpty()) {
+            if (isSet("retention", declared.retention())) {
                 problem(
                         Message.PERIOD_CONFLICT,
                         "'period' cannot be combined with 'retention', since the record expires when the next run is due; remove 'retention'");
@@ -400,6 +404,10 @@ public record Definition(
 
         private Optional<String> override(String member) {
             return overrides.apply(member).map(String::strip).filter(text -> !text.isEmpty());
+        }
+
+        private boolean isSet(String member, String declared) {
+            return !override(member).orElse(declared).isEmpty();
         }
 
         private void problem(Message message, String text) {

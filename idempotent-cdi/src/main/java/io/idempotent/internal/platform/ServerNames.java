@@ -21,6 +21,9 @@ public final class ServerNames {
     /** The name of Jersey's result type for a response that is sent in chunks. */
     public static final String CHUNKED_OUTPUT = "org.glassfish.jersey.server.ChunkedOutput";
 
+    /** How the names of Quarkus's annotations for request parameters begin, such as {@code RestPath}. */
+    public static final String QUARKUS_REQUEST_PARAMETER = "org.jboss.resteasy.reactive.Rest";
+
     /** Explains a failure for which {@link #needsXa} returns true. */
     public static final String XA_REMEDY =
             "the transaction already uses another datasource, and XA is required for two. If the method writes to one,"

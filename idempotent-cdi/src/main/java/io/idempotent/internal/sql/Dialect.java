@@ -153,9 +153,10 @@ public interface Dialect {
      */
     default Optional<Row> read(Session session, Digest digest) throws SQLException {
         Parameters key = Parameters.of("digest", digest);
-        Optional<Row> row = session.first(SqlStatement.READ_WITHOUT_LEASE, Row::readWithoutLease, key);
+        Optional<Row> row = session.awaitedKeys()
+                .observe(digest, session.first(SqlStatement.READ_WITHOUT_LEASE, Row::readWithoutLease, key));
         return row.isPresent() && row.get().state() == Row.State.IN_PROGRESS
-                ? session.first(SqlStatement.READ, Row::read, key)
+                ? session.awaitedKeys().observe(digest, session.first(SqlStatement.READ, Row::read, key))
                 : row;
     }
 

@@ -65,6 +65,11 @@ final class JdbcSession implements Session, AutoCloseable {
     }
 
     @Override
+    public AwaitedKeys awaitedKeys() {
+        return database.awaitedKeys();
+    }
+
+    @Override
     public boolean isOwn() {
         return isOwn;
     }

@@ -111,6 +111,21 @@ public record Row(
                 outcome);
     }
 
+    /** Returns this row with at least a millisecond of retention left. */
+    Row unexpired() {
+        return new Row(
+                fence,
+                owner,
+                fingerprint,
+                secondFingerprint,
+                reconciles,
+                state,
+                leaseLeft,
+                isRenewed,
+                Math.max(1, retentionLeft),
+                outcome);
+    }
+
     /**
      * Returns whether the row counts as absent, so that a new attempt may take its key over. That is the case if the
      * row is released or past its retention. It is also the case if the lease has expired and the call may simply run

@@ -45,6 +45,9 @@ public interface Session {
 
     LockedKeys lockedKeys();
 
+    /** Returns the keys of this database for which calls on this node wait. */
+    AwaitedKeys awaitedKeys();
+
     /** Returns true unless this session runs in the caller's transaction. */
     boolean isOwn();
 

@@ -62,6 +62,7 @@ public final class SqlDatabase implements Session.Runner {
     private final NetworkTimeout networkTimeout;
     private final FailureLog failures = new FailureLog(System::nanoTime);
     private final LockedKeys lockedKeys = new LockedKeys(System::nanoTime);
+    private final AwaitedKeys awaitedKeys = new AwaitedKeys();
     private final AtomicInteger isolation = new AtomicInteger();
 
     // The following fields are set at startup, before any call.
@@ -516,6 +517,10 @@ public final class SqlDatabase implements Session.Runner {
 
     LockedKeys lockedKeys() {
         return lockedKeys;
+    }
+
+    AwaitedKeys awaitedKeys() {
+        return awaitedKeys;
     }
 
     FailureLog failures() {

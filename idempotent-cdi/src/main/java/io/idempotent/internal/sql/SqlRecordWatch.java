@@ -4,14 +4,17 @@ package io.idempotent.internal.sql;
 
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 import io.idempotent.internal.sql.Row.State;
 import io.idempotent.internal.store.RecordWatch;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;
+import io.idempotent.spi.Hold;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
+import io.idempotent.spi.Transition;
 
 /** Reads a key's row for a duplicate that runs inside a transaction. */
 record SqlRecordWatch(SqlStore store) implements RecordWatch {
@@ -53,6 +56,16 @@ record SqlRecordWatch(SqlStore store) implements RecordWatch {
     @Override
     public boolean blocksFirstCall() {
         return inCallersTransaction(store.database().dialect()::holdsReadLocks);
+    }
+
+    @Override
+    public <T> T awaiting(Digest digest, Supplier<T> call) {
+        return store.database().awaitedKeys().during(digest, call);
+    }
+
+    @Override
+    public Transition restartRetention(Hold hold, Completion completion) {
+        return store.completeAgain(hold, completion);
     }
 
     private boolean inCallersTransaction(Session.SqlFunction<Session, Boolean> check) {

@@ -305,17 +305,29 @@ public final class SqlStore
      * inserted the row.
      */
     private boolean record(Session session, Hold hold, Completion completion) throws SQLException {
+        Parameters values = parameters(hold, completion);
+        return hold.fence().isEmpty()
+                ? database.dialect().completeClaim(session, hold, values)
+                : database.dialect().complete(session, values);
+    }
+
+    /** Repeats the completion of a row that the current transaction has completed, and so moves its expiry. */
+    Transition completeAgain(Hold hold, Completion completion) {
+        return orUnavailable(() -> database.inCallersTransaction(
+                session -> session.update(SqlStatement.COMPLETE_CLAIM, parameters(hold, completion)) == 1
+                        ? Transition.APPLIED
+                        : Transition.NOT_OWNER));
+    }
+
+    private static Parameters parameters(Hold hold, Completion completion) {
         boolean retains = completion.outcome().isPresent();
-        Parameters values = Row.parameters(hold)
+        return Row.parameters(hold)
                 .and("state", retains ? State.SUCCEEDED : State.RELEASED_BY_COMMIT)
                 .and("result", completion.outcome())
                 .and("failure", completion.failure().map(note -> Row.text(note, Row.FAILURE_LENGTH)))
                 .and("retention", retains ? completion.retention() : Duration.ZERO)
                 .and("node_time", Clock.systemUTC().millis())
                 .and("max_retention", retains ? SqlStatement.MAX_RETENTION : SqlStatement.RELEASED_RETENTION);
-        return hold.fence().isEmpty()
-                ? database.dialect().completeClaim(session, hold, values)
-                : database.dialect().complete(session, values);
     }
 
     /**

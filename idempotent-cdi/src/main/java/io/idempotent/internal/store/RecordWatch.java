@@ -3,14 +3,17 @@
 package io.idempotent.internal.store;
 
 import java.util.Optional;
+import java.util.function.Supplier;
 
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;
+import io.idempotent.spi.Hold;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
+import io.idempotent.spi.Transition;
 
 /**
  * Lets a duplicate that runs inside a transaction follow the record of the first call. The duplicate cannot rely on its
@@ -62,6 +65,15 @@ public interface RecordWatch {
      * @throws IllegalStateException if the database fails
      */
     boolean blocksFirstCall();
+
+    /**
+     * Runs a call that may wait for the key. Meanwhile, a success that commits after this node has first read the key
+     * counts as retained, even if its commit has outlasted its retention.
+     */
+    <T> T awaiting(Digest digest, Supplier<T> call);
+
+    /** Lets the retention of a record that the current transaction has completed start now. */
+    Transition restartRetention(Hold hold, Completion completion);
 
     /** A store that has its records in the application's database. */
     interface Source {

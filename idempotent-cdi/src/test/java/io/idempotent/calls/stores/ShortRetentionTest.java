@@ -16,8 +16,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 
+import com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionSynchronizationRegistryImple;
 import io.idempotent.Idempotency;
 import io.idempotent.Idempotent;
 import io.idempotent.IdempotentOperation;
@@ -27,8 +30,10 @@ import io.idempotent.calls.Ledger;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.TestDatabase;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,7 +95,7 @@ class ShortRetentionTest {
         return new Form("", List.of(article));
     }
 
-    private static List<Click> clicks(Application application) {
+    private static List<Click> clicks(Application application, long article) {
         Orders orders = application.bean(Orders.class);
         Caller caller = application.bean(Caller.class);
         IdempotentOperation<Long> built = application
@@ -101,15 +106,95 @@ class ShortRetentionTest {
                 .waitLimit(Duration.ofSeconds(30))
                 .build();
         return List.of(
-                work -> orders.declared(form(1), work),
-                work -> caller.inTransaction(() -> orders.declared(form(2), work)),
-                work -> orders.configured(form(1), work),
-                work -> built.key(KeyPart.content(form(1))).call(work));
+                work -> orders.declared(form(article), work),
+                work -> caller.inTransaction(() -> orders.declared(form(article + 1), work)),
+                work -> orders.configured(form(article), work),
+                work -> built.key(KeyPart.content(form(article))).call(work));
     }
 
     @ParameterizedTest
     @DatabaseSource({"H2, memory", "H2, redis", "H2, sql", "H2, sql+redis", "POSTGRESQL, sql", "MARIADB, sql"})
     void secondClick_getsTheFirstResult_andALaterOneRuns(TestDatabase database, String stores) throws Exception {
+        deployed(
+                database,
+                stores,
+                application -> assertDoubleClicks(clicks(application, 1), application.bean(Ledger.class)));
+    }
+
+    /** Where the first call stalls for longer than its retention, and how it then ends. */
+    enum Stall {
+        FLUSH,
+        COMMIT,
+        /** The key still has the expired result of an earlier order, which the second click must not get. */
+        COMMIT_THAT_FAILS
+    }
+
+    @ParameterizedTest
+    @DatabaseSource({"H2, sql", "H2, sql+redis", "POSTGRESQL, sql", "POSTGRESQL, sql+redis", "MARIADB, sql"})
+    void stallAfterTheMethod_placesOneOrder(TestDatabase database, String stores) throws Exception {
+        deployed(database, stores, application -> {
+            for (Stall stall : Stall.values()) {
+                try (LogBook log = LogBook.open()) {
+                    assertOneOrderDespite(stall, application);
+                    assertThat(log.warnings().toString().contains("IDEMPOTENT-784"))
+                            .as("%s", stall)
+                            .isEqualTo(stall == Stall.COMMIT);
+                }
+            }
+        });
+    }
+
+    private void assertOneOrderDespite(Stall stall, Application application) throws Exception {
+        // The failing commit uses the keys of the slow one, whose records have expired.
+        List<Click> clicks = clicks(application, stall == Stall.FLUSH ? 10 : 20);
+        Ledger ledger = application.bean(Ledger.class);
+        TransactionSynchronizationRegistry registry = new TransactionSynchronizationRegistryImple();
+        CountDownLatch stalled = new CountDownLatch(clicks.size());
+        CountDownLatch release = new CountDownLatch(1);
+        Runnable pause = () -> {
+            stalled.countDown();
+            assertThat(assertDoesNotThrow(() -> release.await(60, TimeUnit.SECONDS)))
+                    .isTrue();
+            if (stall == Stall.COMMIT_THAT_FAILS) {
+                registry.setRollbackOnly();
+            }
+        };
+        Callable<Long> order = () -> ledger.add(stall.name());
+        List<Future<Long>> first = submit(clicks, () -> {
+            // A callback that another one registers runs after all of the library's, as the commit itself does.
+            beforeCommit(registry, stall == Stall.FLUSH ? pause : () -> beforeCommit(registry, pause));
+            return order.call();
+        });
+        assertThat(stalled.await(60, TimeUnit.SECONDS)).isTrue();
+        List<Future<Long>> second = submit(clicks, order);
+        assertThatThrownBy(() -> second.get(0).get(6, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
+        release.countDown();
+
+        List<Long> confirmed = results(second);
+        assertThat(ledger.rows(stall.name())).as("%s", stall).isEqualTo(clicks.size());
+        if (stall != Stall.COMMIT_THAT_FAILS) {
+            assertThat(confirmed).isEqualTo(results(first));
+        }
+        if (stall != Stall.COMMIT) {
+            assertThat(results(submit(clicks, order)))
+                    .as("a click after the commit")
+                    .isEqualTo(confirmed);
+        }
+    }
+
+    private static void beforeCommit(TransactionSynchronizationRegistry registry, Runnable step) {
+        registry.registerInterposedSynchronization(new Synchronization() {
+            @Override
+            public void beforeCompletion() {
+                step.run();
+            }
+
+            @Override
+            public void afterCompletion(int status) {}
+        });
+    }
+
+    private static void deployed(TestDatabase database, String stores, ThrowingConsumer<Application> test) {
         try (RedisProcess redis = RedisProcess.started()) {
             Map<String, String> settings = new HashMap<>(Map.of(
                     Orders.class.getName() + "/configured/Idempotent/retention",
@@ -127,7 +212,7 @@ class ShortRetentionTest {
             try (Application application =
                     Application.start(database, settings, Orders.class, Caller.class, Ledger.class)) {
                 application.execute(Ledger.table(database));
-                assertDoubleClicks(clicks(application), application.bean(Ledger.class));
+                test.accept(application);
             }
         }
     }

@@ -54,13 +54,13 @@ class DefaultWaitTest {
 
     @ParameterizedTest
     @CsvSource({
-        "PARAM, 5s, '', PT5S, PT2S",
-        "PARAM, 1s, '', PT1S, PT2S",
-        "PARAM, 5s, 20s, PT5S, PT20S",
-        "HEADER, 5s, '', PT5S, PT10S",
+        "PARAM, 5s, '', PT30S, PT2S",
+        "PARAM, 1s, '', PT30S, PT2S",
+        "PARAM, 5s, 20s, PT30S, PT20S",
+        "HEADER, 5s, '', PT30S, PT10S",
         "HEADER, 1m, '', PT30S, PT10S"
     })
-    void shortRetention_shortensTheDefaultLease_butNotTheWait(
+    void shortRetention_shortensNeitherTheLeaseNorTheWait(
             KeyType type, String retention, String waitLimit, Duration lease, Duration expectedLimit) {
         List<Problem> problems = new ArrayList<>();
         Map<String, Object> attributes =
@@ -78,6 +78,18 @@ class DefaultWaitTest {
                         .waiting()
                         .maxCalls())
                 .contains(300);
+    }
+
+    @Test
+    void maximumHoldThatOnlyAShortRetentionAllows_stillDeploys_andLimitsTheLease() {
+        List<Problem> problems = new ArrayList<>();
+        Map<String, Object> attributes =
+                Map.of("name", "pay", "retention", "5s", "maximumHold", "10s", "waitLimit", "20s");
+
+        assertThat(Definition.ofProgram("pay", attributes, read(Map.of()), problems)
+                        .lease())
+                .hasSeconds(10);
+        assertThat(problems).isEmpty();
     }
 
     private static Settings read(Map<String, String> config) {

@@ -4,6 +4,7 @@ package io.idempotent.internal.sql;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,6 +19,7 @@ import io.idempotent.Durability;
 import io.idempotent.Idempotency;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.KeyedCall;
+import io.idempotent.WhenInProgress;
 import io.idempotent.internal.sql.schema.FeatureProbes;
 import io.idempotent.internal.store.KeyHint;
 import io.idempotent.internal.tx.ContainerTransactions;
@@ -138,6 +140,14 @@ class RoundTripsTest extends Samples {
 
             assertThat(proxy.fewest(() -> book.key(UUID.randomUUID()).run(work)) - plain)
                     .as("a transaction with the reservation, and the completion")
+                    .isEqualTo(3 + 1 + bounds + 1);
+            IdempotentOperation<Void> form = idempotency
+                    .operation("form")
+                    .retention(Duration.ofSeconds(5))
+                    .whenInProgress(WhenInProgress.WAIT)
+                    .build();
+            assertThat(proxy.fewest(() -> form.key(UUID.randomUUID()).run(work)) - plain)
+                    .as("the same for a prompt commit under a short retention")
                     .isEqualTo(3 + 1 + bounds + 1);
             assertThat(proxy.fewest(() -> claimed.key(UUID.randomUUID()).run(work)) - plain)
                     .as("claim and completion")

@@ -215,7 +215,8 @@ final class PortableDialect extends StandardDialect {
      */
     @Override
     public Optional<Row> read(Session session, Digest digest) throws SQLException {
-        Optional<Row> found = session.first(READ_RESERVATION, Row::read, Parameters.of("digest", digest));
+        Optional<Row> found = session.awaitedKeys()
+                .observe(digest, session.first(READ_RESERVATION, Row::read, Parameters.of("digest", digest)));
         if (found.isEmpty() || found.get().state() != State.IN_PROGRESS) {
             return found;
         }
