@@ -23,10 +23,6 @@ need_browser() {
   command -v chromium >/dev/null || from_debian chromium fonts-dejavu-core
 }
 
-need_node() {
-  command -v node >/dev/null || from_debian nodejs
-}
-
 # These packages start no service.
 need_galera() {
   [[ -x /usr/sbin/mariadbd && -f /usr/lib/galera/libgalera_smm.so ]] || from_debian galera-4 mariadb-server-core

@@ -8,10 +8,10 @@ import jakarta.ws.rs.core.Response;
 import io.idempotent.jaxrs.Rejection;
 import io.idempotent.jaxrs.RejectionRenderer;
 
-/** Sends the library's rejections in this API's error format. */
+/** Sends the library's rejections in this API's error format. {@code order.js} reads the code. */
 @ApplicationScoped
 public class ApiErrors implements RejectionRenderer {
-    public record ApiError(String error, String message) {}
+    public record ApiError(String code, String message) {}
 
     @Override
     public void render(Rejection rejection, Response.ResponseBuilder response) {

@@ -12,7 +12,7 @@ import jakarta.inject.Named;
 import io.idempotent.KeyReusedException;
 import io.idempotent.OperationInProgressException;
 
-/** The bean of the Faces form, {@code checkout.xhtml}. */
+/** The bean of the Faces forms, {@code checkout.xhtml} and {@code quick-order.xhtml}. */
 @Named
 @RequestScoped
 public class Checkout {
@@ -26,15 +26,28 @@ public class Checkout {
 
     public String submit() {
         try {
-            return "placed?faces-redirect=true&confirmation=" + orders.place(formId, article, amount);
+            return "placed?faces-redirect=true&confirmation=" + orders.place(formId, new Orders.Form(article, amount));
         } catch (KeyReusedException changed) {
             formId = UUID.randomUUID().toString();
             message = "This form was already submitted with other values. Submit it again to place a second order.";
-            return null;
         } catch (OperationInProgressException running) {
-            message = "Your order is still being placed. Submit this form again to get its confirmation.";
-            return null;
+            message = "Not confirmed yet. Submit this form again to get your confirmation.";
+        } catch (OutOfStockException rejected) {
+            message = rejected.getMessage();
         }
+        return null;
+    }
+
+    public String submitQuickOrder() {
+        try {
+            return "placed?faces-redirect=true&confirmation="
+                    + orders.placeQuickOrder(new Orders.Form(article, amount));
+        } catch (OperationInProgressException running) {
+            message = "Not confirmed yet. Check your orders before you submit this form again.";
+        } catch (OutOfStockException rejected) {
+            message = rejected.getMessage();
+        }
+        return null;
     }
 
     public String getFormId() {

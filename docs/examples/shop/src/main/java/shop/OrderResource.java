@@ -7,32 +7,32 @@ import java.math.BigDecimal;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
-import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 
-/** The key is a one-time token, which {@code order.html} fetches. */
+/** The key is a one-time token, which {@code order.js} fetches. */
 @Path("orders")
 @RequestScoped
 public class OrderResource {
-    public record Order(String number, BigDecimal amount) {}
-
-    public record Confirmation(String number) {}
-
     @Inject
-    Ledger ledger;
+    Orders orders;
 
     @POST
-    @Consumes("application/json")
-    @Produces("application/json")
+    @Produces("text/plain")
     @Transactional
     @Idempotent(name = "place-order", type = KeyType.TOKEN)
-    public Confirmation order(Order order) {
-        ledger.add(order.number(), order.amount());
-        return new Confirmation(order.number());
+    public Response order(@FormParam("article") String article, @FormParam("amount") BigDecimal amount) {
+        try {
+            return Response.ok("Ordered: " + orders.book(new Orders.Form(article, amount)))
+                    .build();
+        } catch (OutOfStockException rejected) {
+            return Response.status(409).entity(rejected.getMessage()).build();
+        }
     }
 }

@@ -23,26 +23,40 @@ public class OrderServlet extends HttpServlet {
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        response.setContentType("text/html");
-        response.getWriter().printf("""
-                <form method="post">
-                  <input type="hidden" name="formId" value="%s">
-                  <input name="article" required> <input name="amount" required> <input type="submit" value="Order">
-                </form>""", UUID.randomUUID());
+        showForm(response, 200, UUID.randomUUID(), "");
     }
 
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        UUID formId = UUID.fromString(request.getParameter("formId"));
         try {
-            String confirmation = orders.place(
-                    request.getParameter("formId"),
-                    request.getParameter("article"),
-                    new BigDecimal(request.getParameter("amount")));
-            response.sendRedirect("placed.xhtml?confirmation=" + confirmation);
+            var form = new Orders.Form(request.getParameter("article"), new BigDecimal(request.getParameter("amount")));
+            response.sendRedirect("placed.xhtml?confirmation=" + orders.place(formId.toString(), form));
+        } catch (NumberFormatException invalid) {
+            showForm(response, 400, formId, "The amount must be a number.");
+        } catch (OutOfStockException rejected) {
+            showForm(response, 409, formId, rejected.getMessage());
         } catch (KeyReusedException changed) {
-            response.sendError(422, "This form was already submitted with other values.");
+            showForm(
+                    response,
+                    422,
+                    UUID.randomUUID(),
+                    "That form was already submitted with other values. This one places a second order.");
         } catch (OperationInProgressException running) {
-            response.sendError(409, "Your order is still being placed. Reload this page to get its confirmation.");
+            response.sendError(409, "Not confirmed yet. Reload this page to get your confirmation.");
         }
+    }
+
+    /** A POST to the form's own URL would remove it from the browser's cache, and Back would then load a new id. */
+    private static void showForm(HttpServletResponse response, int status, UUID formId, String message)
+            throws IOException {
+        response.setStatus(status);
+        response.setContentType("text/html");
+        response.getWriter().printf("""
+                <form method="post" action="order?submit" autocomplete="off">
+                  <input type="hidden" name="formId" value="%s">
+                  <input name="article" required> <input name="amount" required> <input type="submit" value="Order">
+                  <p>%s</p>
+                </form>""", formId, message);
     }
 }

@@ -3,34 +3,35 @@
 package shop;
 
 import java.math.BigDecimal;
-import java.util.UUID;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
 
 import io.idempotent.Idempotent;
 import io.idempotent.WhenInProgress;
 
-/** Places the orders of the forms without JavaScript. Each method returns the confirmation number. */
+/** Places the orders of the forms. Each method returns the order's id. */
 @ApplicationScoped
 public class Orders {
+    private static final BigDecimal STOCK = BigDecimal.valueOf(100);
+
     public record Form(String article, BigDecimal amount) {}
 
-    @Inject
-    Ledger ledger;
+    @PersistenceContext
+    EntityManager entities;
 
     /** The key is the id of a form that the server has rendered. */
     @Transactional
     @Idempotent(
             name = "submit-order",
             key = "#{formId}",
-            payload = {"#{article}", "#{amount}"},
+            payload = "#{form}",
             whenInProgress = WhenInProgress.WAIT,
             waitLimit = "20s")
-    public String place(String formId, String article, BigDecimal amount) {
-        ledger.add(article, amount);
-        return UUID.randomUUID().toString();
+    public long place(String formId, Form form) {
+        return book(form);
     }
 
     /** The key is the customer and the form's content, for five seconds. */
@@ -42,8 +43,18 @@ public class Orders {
             retention = "5s",
             whenInProgress = WhenInProgress.WAIT,
             waitLimit = "20s")
-    public String placeQuickOrder(Form form) {
-        ledger.add(form.article(), form.amount());
-        return UUID.randomUUID().toString();
+    public long placeQuickOrder(Form form) {
+        return book(form);
+    }
+
+    /** Writes the order in the caller's transaction. */
+    public long book(Form form) {
+        if (form.amount().compareTo(STOCK) > 0) {
+            throw new OutOfStockException();
+        }
+        Booking booking = new Booking(form.article(), form.amount());
+        entities.persist(booking);
+        entities.flush(); // The database generates the id.
+        return booking.id;
     }
 }

@@ -1,8 +1,12 @@
 <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
+  <error-page>
+    <exception-type>jakarta.faces.application.ViewExpiredException</exception-type>
+    <location>/expired.html</location>
+  </error-page>
   <security-constraint>
     <web-resource-collection>
       <web-resource-name>Quick order</web-resource-name>
-      <url-pattern>/quick-order</url-pattern>
+      <url-pattern>/quick-order.xhtml</url-pattern>
     </web-resource-collection>
     <auth-constraint>
       <role-name>customer</role-name>

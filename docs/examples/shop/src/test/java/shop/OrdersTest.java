@@ -25,17 +25,18 @@ class OrdersTest {
 
     @Test
     void orderAndKey_commitTogether() throws Exception {
-        Deliveries.crashBeforeCommit(() -> orders.place("form-1", "tea", BigDecimal.TEN));
+        Deliveries.crashBeforeCommit(() -> orders.place("form-1", new Orders.Form("tea", BigDecimal.TEN)));
         assertEquals(0, ledger.rows("tea"));
 
-        Deliveries.assertOnce(() -> orders.place("form-1", "tea", BigDecimal.TEN), () -> ledger.rows("tea"));
+        Deliveries.assertOnce(
+                () -> orders.place("form-1", new Orders.Form("tea", BigDecimal.TEN)), () -> ledger.rows("tea"));
     }
 
     @Test
     void sameFormWithAnotherAmount_isRejected() {
-        orders.place("form-1", "tea", BigDecimal.ONE);
+        orders.place("form-1", new Orders.Form("tea", BigDecimal.ONE));
 
-        assertThrows(KeyReusedException.class, () -> orders.place("form-1", "tea", BigDecimal.TEN));
+        assertThrows(KeyReusedException.class, () -> orders.place("form-1", new Orders.Form("tea", BigDecimal.TEN)));
         assertEquals(1, ledger.rows("tea"));
     }
 }

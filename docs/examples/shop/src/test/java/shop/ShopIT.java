@@ -105,10 +105,10 @@ class ShopIT {
 
         var reused = server.send(transfer("fay", 500).header(KEY, "reused"));
         assertThat(reused.statusCode()).isEqualTo(422);
-        assertThat(reused.body()).startsWith("{\"error\":\"key-reused\",\"message\":");
+        assertThat(reused.body()).startsWith("{\"code\":\"key-reused\",\"message\":");
         var missing = server.send(transfer("fay", 5));
         assertThat(missing.statusCode()).isEqualTo(400);
-        assertThat(missing.body()).startsWith("{\"error\":\"key-missing\",\"message\":");
+        assertThat(missing.body()).startsWith("{\"code\":\"key-missing\",\"message\":");
         assertThat(rows("fay")).isOne();
     }
 
@@ -143,12 +143,13 @@ class ShopIT {
 
     @Test
     void token_placesOneOrder() {
-        assertThat(get("order.html")).contains("api/idempotent/token");
+        assertThat(get("order.js")).contains("idempotent/token");
         String token = server.send(server.request("api/idempotent/token").POST(HttpRequest.BodyPublishers.noBody()))
                 .body()
                 .replaceAll(".*\"token\":\"([^\"]*).*", "$1");
 
-        assertRunsAndReplays(200, numbered("api/orders", "SO-9").header(KEY, token));
+        assertRunsAndReplays(
+                200, server.post("api/orders", FORM, "article=SO-9&amount=5").header(KEY, token));
         assertThat(rows("SO-9")).isOne();
     }
 
@@ -166,18 +167,8 @@ class ShopIT {
     }
 
     @Test
-    void equalQuickOrders_countAsOne_untilTheRetentionEnds() {
-        assertThat(status(server.post("quick-order", FORM, "article=jam&amount=5")))
-                .isEqualTo(401);
-
-        String confirmation = quickOrder("article=jam&amount=5");
-        assertThat(quickOrder("article=jam&amount=5")).isEqualTo(confirmation);
-        assertThat(quickOrder("article=jam&amount=6")).isNotEqualTo(confirmation);
-        assertThat(rows("jam")).isEqualTo(2);
-
-        await().atMost(Duration.ofSeconds(20))
-                .until(() -> !quickOrder("article=jam&amount=5").equals(confirmation));
-        assertThat(rows("jam")).isEqualTo(3);
+    void quickOrder_needsAUser() {
+        assertThat(status(server.request("quick-order.xhtml"))).isEqualTo(401);
     }
 
     @Test
@@ -205,14 +196,6 @@ class ShopIT {
     private static void awaitRedis(String state) {
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(get("/health/ready")).contains("\"redis\":\"" + state + "\""));
-    }
-
-    /** Returns the URL of the confirmation. */
-    private static String quickOrder(String fields) {
-        return server.send(server.post("quick-order", FORM, fields).header("Authorization", ANN))
-                .headers()
-                .firstValue("Location")
-                .orElseThrow();
     }
 
     private static HttpRequest.Builder transfer(String to, int amount) {

@@ -4,8 +4,6 @@ package io.idempotent.jaxrs;
 
 import java.io.IOException;
 import java.net.http.HttpRequest;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,25 +27,12 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
-/** What the README, the guide and the order form show runs, and their commands print what stands there. */
+/** What the README and the guide show runs, and their commands print what stands there. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the pages' commands are for a POSIX shell")
 @Tag("one-runtime")
 @Tag("slow")
 class HowToPagesTest {
-    private static final String BROWSER = """
-            const output = {};
-            const listeners = [];
-            const form = { addEventListener: (type, listener) => listeners.push(listener), querySelector: () => output };
-            globalThis.document = { getElementById: () => form };
-            globalThis.FormData = class { *[Symbol.iterator]() { yield ["number", "SO-8"]; yield ["amount", "5.00"]; } };
-            const send = globalThis.fetch;
-            globalThis.fetch = (path, request) => send("http://127.0.0.1:%d/" + path.replace("api/", ""), request);
-            { %s }
-            await Promise.all([1, 2].map(() => listeners[0]({ preventDefault() {} })));
-            console.log(output.textContent);
-            """;
 
     private static final String LOGIN = """
             package shop;
@@ -139,30 +124,6 @@ class HowToPagesTest {
     @Test
     void firstPage() throws Exception {
         play(List.of(), List.of(Page.of("../README.md", "PaymentResource")), server -> {});
-    }
-
-    @Test
-    void form() throws Exception {
-        String shop = "docs/examples/shop/src/main/";
-        play(List.of(ledger()), List.of(Page.ofSources(shop + "java/shop", "OrderResource")), server -> {
-            clickTwice(Page.source(shop + "webapp/order.html"), server);
-            assertThat(rows(server, "SO-8")).isOne();
-        });
-    }
-
-    /** Runs the page's script as a browser does, where Node.js is installed, and hits the button twice. */
-    private void clickTwice(String html, RunningServer server) throws Exception {
-        String page = html.replaceAll("(?s).*<script>(.*)</script>.*", "$1");
-        Path script = Files.writeString(folder.resolve("page.mjs"), BROWSER.formatted(server.port(), page));
-        try {
-            Process node = new ProcessBuilder("node", script.toString())
-                    .redirectErrorStream(true)
-                    .start();
-            assertThat(new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                    .contains("Ordered: SO-8");
-        } catch (IOException notInstalled) {
-            abort("Node.js is not installed");
-        }
     }
 
     /** Runs the recipes for "write, then throw" and for an application's own authentication, with one server. */

@@ -89,6 +89,13 @@ public final class FaultProxy implements AutoCloseable {
         return PORT_IN_URL.matcher(jdbcUrl).replaceFirst(String.valueOf(entrance.getLocalPort()));
     }
 
+    /** Closes the open connections. New ones are still accepted. */
+    public void breakConnections() throws IOException {
+        for (Socket connection : open) {
+            connection.close();
+        }
+    }
+
     /** The next bytes that arrive. */
     public static byte[] chunk(InputStream in) throws IOException {
         byte[] chunk = new byte[CHUNK];
@@ -162,9 +169,7 @@ public final class FaultProxy implements AutoCloseable {
     public void close() {
         try {
             entrance.close();
-            for (Socket connection : open) {
-                connection.close();
-            }
+            breakConnections();
             threads.forEach(Thread::interrupt);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

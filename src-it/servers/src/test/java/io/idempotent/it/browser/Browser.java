@@ -54,12 +54,21 @@ public final class Browser implements AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofMinutes(4);
 
-    private final ChildProcess process;
+    private final URI address;
+    private final Runnable closing;
     private final Conversation page;
 
-    private Browser(ChildProcess process, Conversation page) {
-        this.process = process;
-        this.page = page;
+    private Browser(URI address, Runnable closing) {
+        this.address = address;
+        this.closing = closing;
+        this.page = new Conversation(address);
+        List.of("Page", "Runtime", "Log", "Network").forEach(domain -> send(domain + ".enable", Map.of()));
+    }
+
+    /** Opens another tab, which shares the cookies and the cache. Closing it leaves the browser running. */
+    public Browser newTab() {
+        String id = send("Target.createTarget", Map.of("url", "about:blank")).getString("targetId");
+        return new Browser(address.resolve(id), () -> send("Target.closeTarget", Map.of("targetId", id)));
     }
 
     /** Starts it for a test, which is skipped where there is none, and says so. */
@@ -107,9 +116,7 @@ public final class Browser implements AutoCloseable {
         }
         ChildProcess process = ChildProcess.start(command, directory.resolve("browser.log"));
         try {
-            Browser browser = new Browser(process, new Conversation(address(process, directory.resolve("profile"))));
-            List.of("Page", "Runtime", "Log", "Network").forEach(domain -> browser.send(domain + ".enable", Map.of()));
-            return browser;
+            return new Browser(address(process, directory.resolve("profile")), process::close);
         } catch (RuntimeException failed) {
             process.close();
             throw failed;
@@ -243,14 +250,15 @@ public final class Browser implements AutoCloseable {
         assertThat(page.hosts).containsOnly(address.getHost() + ":" + address.getPort());
     }
 
-    private JsonObject send(String method, Map<String, Object> parameters) {
+    /** Sends a command of the DevTools protocol. */
+    public JsonObject send(String method, Map<String, Object> parameters) {
         return page.send(method, parameters);
     }
 
     @Override
     public void close() {
         page.socket.abort();
-        process.close();
+        closing.run();
     }
 
     /** Keys that do more than write. */

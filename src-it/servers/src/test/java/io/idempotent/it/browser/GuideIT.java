@@ -65,8 +65,8 @@ class GuideIT extends WithBrowser {
             assertThatThrownBy(() -> redis.command("PING")).isInstanceOf(UncheckedIOException.class);
 
             browser.open(server.address().resolve("orders"), "document.querySelector('form')?.onsubmit");
+            browser.value("form.article.value = 'coffee'; form.amount.value = 5");
             browser.value("form.querySelector('button').click(); form.querySelector('button').click()");
-            browser.await("performance.getEntriesByName(location.href, 'resource').length === 2");
             browser.await("document.querySelector('output').value.startsWith('Ordered: coffee')");
         }
         assertThat(orders(postgresPort)).containsExactlyInAnyOrder("tea", "milk", "coffee");

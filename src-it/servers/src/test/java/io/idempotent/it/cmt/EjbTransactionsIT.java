@@ -26,7 +26,6 @@ import io.idempotent.testing.Page;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -88,7 +87,6 @@ class EjbTransactionsIT {
         Path directory = Files.createDirectories(Files.createTempDirectory(jar.getParent(), "enterprise"));
         Path documented = Files.createDirectories(directory.resolve("documented"));
         Page.compiled(documented, Page.snippet("CallMetrics"));
-        Page.compiled(documented, FormRecipe.classes());
         redis = RedisProcess.started();
         server = PayaraMicro.start(
                 jar,
@@ -109,15 +107,6 @@ class EjbTransactionsIT {
     void stop() {
         server.close();
         redis.close();
-    }
-
-    /** They need a Payara with classes of the documentation, and this is one. */
-    @Nested
-    class Forms extends FormRecipe {
-        @Override
-        URI application() {
-            return server.address();
-        }
     }
 
     @ParameterizedTest(name = "{0}")

@@ -43,7 +43,6 @@ final class EnterpriseWar {
                 .addPackage(EnterpriseApplication.class.getPackage())
                 .addAsResource(new StringAsset(PERSISTENCE), "META-INF/persistence.xml")
                 .addAsWebInfResource(new StringAsset(DESCRIPTOR), "ejb-jar.xml");
-        FormRecipe.files().forEach((path, text) -> war.add(new StringAsset(text), path));
         return TestArchives.write(TestArchives.addClasses(war, documented, ".*/shop/.*"), file);
     }
 }

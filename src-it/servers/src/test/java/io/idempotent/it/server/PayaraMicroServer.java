@@ -44,7 +44,7 @@ public final class PayaraMicroServer extends ServerProcess {
         drivers().forEach(driver -> switches.addAll(List.of("--addlibs", driver.toString())));
         Path commands = Files.write(
                 directory().resolve("postboot.txt"),
-                Stream.concat(setup.stream(), ownPools().stream().map(this::definition))
+                Stream.concat(ownPools().stream().map(this::definition), setup.stream())
                         .toList());
         switches.addAll(List.of("--postbootcommandfile", commands.toString()));
         deployments.forEach(one -> switches.addAll(List.of("--deploy", one.war().toString())));

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.forms;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.idempotent.testing.FaultProxy;
+import io.idempotent.testing.Loopback;
+
+/** The network between a browser and the shop. It can delay or lose the responses to orders. */
+final class Network implements AutoCloseable {
+    /** A page that fetches this path waits until {@link #secondClick} is counted down. */
+    static final String BEFORE_SECOND_CLICK = "index.html?second-click";
+
+    final CountDownLatch secondClick = new CountDownLatch(1);
+    final AtomicInteger sentOrders = new AtomicInteger();
+    final AtomicInteger respondedOrders = new AtomicInteger();
+    volatile CountDownLatch responses = new CountDownLatch(0);
+    volatile boolean losesResponses;
+    final FaultProxy proxy;
+
+    Network(int serverPort) {
+        proxy = FaultProxy.before(serverPort, Connection::new);
+    }
+
+    URI address(String path) {
+        return URI.create("http://" + Loopback.HOST + ":" + proxy.port() + "/shop/" + path);
+    }
+
+    @Override
+    public void close() {
+        proxy.close();
+    }
+
+    private final class Connection implements FaultProxy.Link {
+        private volatile boolean awaitsResponseToOrder;
+
+        @Override
+        public byte[] request(InputStream client) throws IOException, InterruptedException {
+            byte[] bytes = FaultProxy.chunk(client);
+            String line = new String(bytes, StandardCharsets.ISO_8859_1).split("\r", 2)[0];
+            if (line.contains(BEFORE_SECOND_CLICK)) {
+                secondClick.await();
+            } else if (line.startsWith("POST ") && !line.contains("/token")) {
+                awaitsResponseToOrder = true;
+                sentOrders.incrementAndGet();
+            }
+            return bytes;
+        }
+
+        @Override
+        public byte[] reply(InputStream server) throws IOException, InterruptedException {
+            byte[] bytes = FaultProxy.chunk(server);
+            if (awaitsResponseToOrder) {
+                awaitsResponseToOrder = false;
+                respondedOrders.incrementAndGet();
+                responses.await();
+                if (losesResponses) {
+                    throw new FaultProxy.Reset();
+                }
+            }
+            return bytes;
+        }
+    }
+}

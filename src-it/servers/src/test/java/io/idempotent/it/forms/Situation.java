@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.forms;
+
+import java.util.List;
+import java.util.Set;
+
+import io.idempotent.it.forms.Form.Key;
+import org.assertj.core.api.ThrowingConsumer;
+
+/** What a user does or suffers, the orders that the user intends, and the keys that cannot protect those. */
+enum Situation {
+    DOUBLE_CLICK_ON_QUICK_ORDER("double-clicks on a quick order", Visit::doubleClickOnQuickOrder, List.of("tea")),
+    DOUBLE_CLICK_ON_SLOW_ORDER("double-clicks on a slow order", Visit::doubleClickOnSlowOrder, List.of("tea")),
+    DIFFERENT_ORDER_ON_THE_SAME_FORM(
+            "changes the form for a second order", Visit::differentOrderOnTheSameForm, List.of("tea", "milk")),
+    SAME_ORDER_LATER("orders the same again later", Visit::sameOrderLater, List.of("tea", "tea")),
+    TWO_TABS("orders in two tabs", visit -> visit.twoTabs("milk"), List.of("tea", "milk")),
+    TWO_USERS("orders the same as another user", Visit::twoUsers, List.of("tea", "tea")),
+    BROKEN_CONNECTION("loses the connection during the order", Visit::brokenConnection, List.of("tea")),
+    LOST_RESPONSE_AND_CLICK(
+            "loses the response, and later clicks again", Visit::lostResponseAndClick, List.of("tea"), Key.CONTENT),
+    LOST_RESPONSE_AND_RELOAD(
+            "loses the response, and later reloads", Visit::lostResponseAndReload, List.of("tea"), Key.CONTENT),
+    LOST_RESPONSE_AND_NEW_FORM(
+            "loses the response, and later opens a new form",
+            Visit::lostResponseAndNewForm,
+            List.of("tea"),
+            Key.ID,
+            Key.CONTENT),
+    LOST_RESPONSE_AND_OTHER_TAB(
+            "loses the response, and later uses another tab",
+            Visit::lostResponseAndOtherTab,
+            List.of("tea"),
+            Key.TOKEN,
+            Key.ID,
+            Key.CONTENT),
+    LOST_RESPONSE_AND_DIFFERENT_ORDER(
+            "loses the response, and orders something else",
+            Visit::lostResponseAndDifferentOrder,
+            List.of("tea", "milk")),
+    LOST_RESPONSE_AND_LOGIN("loses the response, logs in, and retries", Visit::lostResponseAndLogin, List.of("tea")),
+    BACK_AT_ONCE("goes back at once, and submits again", Visit::backAtOnce, List.of("tea")),
+    BACK_AFTER_OTHER_PAGES(
+            "goes back later, and submits again", Visit::backAfterOtherPages, List.of("tea"), Key.CONTENT),
+    EQUAL_ORDERS_IN_TWO_TABS(
+            "wants the same order twice, in two tabs",
+            visit -> visit.twoTabs("tea"),
+            List.of("tea", "tea"),
+            Key.CONTENT),
+    REJECTED_FORM(
+            "corrects a rejected form",
+            visit -> visit.rejectedAndCorrected("many", "number|Error 400"),
+            List.of("tea")),
+    OUT_OF_STOCK(
+            "gets the method's own 409", visit -> visit.rejectedAndCorrected("500", "Out of stock"), List.of("tea")),
+    LOGIN_IN_ANOTHER_TAB("logs in in another tab", Visit::loginInAnotherTab, List.of("tea")),
+    OLD_PAGE("submits an old page", Visit::oldPage, List.of("tea")),
+    RATE_LIMIT_FOR_TOKENS("meets the rate limit for tokens", Visit::rateLimitForTokens, List.of("tea"));
+
+    final String words;
+    final ThrowingConsumer<Visit> steps;
+    final List<String> intended;
+    final Set<Key> exempt;
+
+    Situation(String words, ThrowingConsumer<Visit> steps, List<String> intended, Key... exempt) {
+        this.words = words;
+        this.steps = steps;
+        this.intended = intended;
+        this.exempt = Set.of(exempt);
+    }
+
+    /** Under an exempt key, a single order is doubled, and one of two is lost. So each exemption must be needed. */
+    List<String> expectedRows(Key key) {
+        if (!exempt.contains(key)) {
+            return intended;
+        }
+        String first = intended.get(0);
+        return intended.size() == 1 ? List.of(first, first) : List.of(first);
+    }
+}

@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.forms;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+
+import io.idempotent.it.browser.Browser;
+import io.idempotent.testing.Eventually;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Plays one {@link Situation} on one form, with a new customer. Each step asserts that the page tells the truth. */
+final class Visit implements AutoCloseable {
+    /** More pages than Chromium holds in memory for Back. */
+    private static final int OTHER_PAGES = 8;
+
+    private final Browser browser;
+    private final Form form;
+    private final RunningShop shop;
+    private final Network network;
+    private String user = UUID.randomUUID().toString();
+    private final List<Tab> tabs = new ArrayList<>();
+
+    Visit(Browser browser, Form form, RunningShop shop) {
+        this.browser = browser;
+        this.form = form;
+        this.shop = shop;
+        this.network = new Network(shop.port());
+        endSession();
+    }
+
+    private void endSession() {
+        browser.send("Network.clearBrowserCookies", Map.of());
+    }
+
+    private Tab guestTab() {
+        Tab tab = new Tab(browser.newTab(), form, network, shop);
+        tabs.add(tab);
+        return tab;
+    }
+
+    Tab openForm() {
+        return guestTab().logIn(user).open();
+    }
+
+    /** The content key needs a user before the form is shown. */
+    private Tab openFormBeforeLogin() {
+        return form.key == Form.Key.CONTENT ? openForm() : guestTab().open();
+    }
+
+    private Tab afterLostResponse() {
+        Tab tab = openForm().loseResponse("tea");
+        shop.letMinutesPass();
+        return tab;
+    }
+
+    /** A page with a script stays where it is. */
+    private Tab backToForm(Tab tab) {
+        return form.hasScript() ? tab : tab.back(1);
+    }
+
+    void doubleClickOnQuickOrder() {
+        Tab tab = openForm().enter("tea");
+        network.responses = new CountDownLatch(1);
+        tab.clickTwice(() -> Eventually.holds(RunningShop.TIMEOUT, () -> network.respondedOrders.get() == 1));
+        network.responses.countDown();
+        tab.awaitResponse().confirms("tea");
+        if (form.hasScript()) {
+            tab.click().shows("Already ordered");
+        }
+    }
+
+    void doubleClickOnSlowOrder() throws SQLException {
+        Tab tab = openForm().enter("tea");
+        try (Connection stall = shop.stallOrders()) {
+            tab.clickTwice(shop::awaitStalledOrder);
+            // The order outlasts the default waitLimit of two seconds.
+            Eventually.pause(Duration.ofSeconds(3));
+        }
+        tab.awaitResponse().confirms("tea");
+    }
+
+    void differentOrderOnTheSameForm() {
+        Tab tab = backToForm(openForm().order("tea"));
+        if (form.key == Form.Key.ID) {
+            tab.enter("milk").click().shows("already submitted");
+        }
+        tab.order("milk");
+    }
+
+    void sameOrderLater() {
+        Tab tab = openForm().order("tea");
+        shop.letMinutesPass();
+        tab.open().order("tea");
+    }
+
+    void twoTabs(String secondArticle) {
+        Tab first = openForm();
+        Tab second = openForm();
+        first.order("tea");
+        second.order(secondArticle);
+    }
+
+    void twoUsers() {
+        openForm().order("tea");
+        endSession();
+        guestTab().logIn("other-" + user).open().order("tea");
+    }
+
+    /** Chromium sends the request again by itself if it has used the connection before. */
+    void brokenConnection() throws SQLException, IOException {
+        Tab tab = openForm().enter("tea");
+        try (Connection stall = shop.stallOrders()) {
+            tab.beginClick();
+            shop.awaitStalledOrder();
+            network.proxy.breakConnections();
+            if (form.hasScript()) {
+                tab.awaitResponse().shows("Not confirmed");
+            }
+        }
+        shop.awaitEndOfOrders();
+        Eventually.holds(
+                RunningShop.TIMEOUT,
+                () -> tab.awaitResponse().hasConfirmation()
+                        || tab.shows("Not confirmed|ERR_").retry().hasConfirmation());
+        tab.confirms("tea");
+    }
+
+    void lostResponseAndClick() {
+        backToForm(afterLostResponse()).order("tea");
+    }
+
+    void lostResponseAndReload() {
+        Tab tab = afterLostResponse().reload();
+        (form.hasScript() ? tab.enter("tea").click() : tab).confirms("tea");
+    }
+
+    void lostResponseAndNewForm() {
+        afterLostResponse().visit("index.html").open().order("tea");
+    }
+
+    void lostResponseAndOtherTab() {
+        afterLostResponse();
+        openForm().order("tea");
+    }
+
+    void lostResponseAndDifferentOrder() {
+        Tab tab = backToForm(afterLostResponse());
+        if (form.key != Form.Key.CONTENT) {
+            tab.enter("milk").click().shows("already submitted");
+        }
+        tab.order("milk");
+    }
+
+    void lostResponseAndLogin() {
+        Tab tab = openFormBeforeLogin().loseResponse("tea").logIn(user).retry();
+        if (form.hasScript()) {
+            tab.shows("Check your orders");
+        } else {
+            tab.confirms("tea");
+        }
+    }
+
+    void backAtOnce() {
+        Tab tab = openForm().order("tea");
+        resubmit((form.hasScript() ? tab.visit("index.html") : tab).back(1));
+    }
+
+    void backAfterOtherPages() {
+        // In a new session, Faces adds the session's id to the form's action, which is then another URL anyway.
+        Tab tab = openForm().visit("index.html").open().order("tea");
+        for (int page = 0; page < OTHER_PAGES; page++) {
+            tab.visit("index.html?page=" + page);
+        }
+        shop.letMinutesPass();
+        resubmit(tab.back(form.hasScript() ? OTHER_PAGES : OTHER_PAGES + 1));
+    }
+
+    /** An empty token page is a new form. The other forms must recognize the order even if it is typed again. */
+    private void resubmit(Tab tab) {
+        if (!form.hasScript()) {
+            tab.order("tea");
+        } else if (!tab.isEmpty()) {
+            tab.click().shows("Already ordered");
+        }
+    }
+
+    void rejectedAndCorrected(String amount, String message) {
+        Tab tab = openForm().enter("tea", amount).click().shows(message);
+        assertThat(shop.query("SELECT id FROM booking")).isEmpty();
+        tab.order("tea");
+    }
+
+    void loginInAnotherTab() {
+        openFormBeforeLogin().logIn("other-" + user).order("tea");
+    }
+
+    void oldPage() {
+        shop.setTokenAge(2);
+        // The first page of a session has the session's id in its form, which would outlive the cookie.
+        Tab tab = openForm().open();
+        shop.setTokenAge(0);
+        endSession();
+        if (form.isFaces()) {
+            tab.enter("tea").click().shows("expired").open();
+        }
+        tab.order("tea");
+    }
+
+    void rateLimitForTokens() {
+        Tab tab = openForm();
+        tab.browser().value("""
+                (async () => {
+                  const request = { method: "POST", headers: { "X-Requested-With": "fetch" } };
+                  for (let taken = 0; taken < 10; taken++) await fetch("api/idempotent/token", request);
+                })()""");
+        if (form.hasScript()) {
+            tab.enter("tea").click().shows("Not ordered .error 429");
+            assertThat(shop.query("SELECT id FROM booking")).isEmpty();
+            // Another user has tokens left, as this one will in a minute.
+            user = "other-" + user;
+            tab.logIn(user);
+        }
+        tab.order("tea");
+    }
+
+    @Override
+    public void close() {
+        tabs.forEach(tab -> tab.browser().close());
+        network.close();
+    }
+}
