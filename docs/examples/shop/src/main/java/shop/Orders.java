@@ -54,7 +54,7 @@ public class Orders {
         }
         Booking booking = new Booking(form.article(), form.amount());
         entities.persist(booking);
-        entities.flush(); // The database generates the id.
+        entities.flush(); // A generated id may not exist before the flush.
         return booking.id;
     }
 }

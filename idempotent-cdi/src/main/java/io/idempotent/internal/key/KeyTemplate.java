@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 public final class KeyTemplate {
     private static final Pattern EXPRESSION = Pattern.compile("[#$]\\{[^{}]+}");
     private static final String OF_PAYLOAD = " of the payload";
-    private static final BiConsumer<Message, String> NO_WARNINGS = (message, text) -> {};
     private static final KeyTemplate NONE = new KeyTemplate(List.of(), List.of(), List.of());
 
     private final List<List<Part>> key;
@@ -141,7 +140,7 @@ public final class KeyTemplate {
      * part gives a {@linkplain CallKey#isMissing missing} key instead of an exception.
      */
     public CallKey read(String operation, KeyType type, @Nullable Object[] arguments) {
-        return read(operation, type, arguments, NO_WARNINGS);
+        return read(operation, type, arguments, (message, text) -> {});
     }
 
     /** Also reports the classes of the arguments that do not suit the key. */
@@ -190,7 +189,7 @@ public final class KeyTemplate {
      * key part gives a {@linkplain CallKey#isMissing missing} key instead of an exception.
      */
     public static CallKey ofValues(String operation, KeyType type, @Nullable Object[] key, @Nullable Object[] payload) {
-        return ofValues(operation, type, key, payload, NO_WARNINGS);
+        return ofValues(operation, type, key, payload, (message, text) -> {});
     }
 
     /** Also reports the classes of the values that do not suit the key. */

@@ -2,6 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.key;
 
+import java.io.InputStream;
+import java.io.Reader;
+import java.io.Serializable;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Collection;
@@ -52,7 +55,25 @@ final class SupportedTypes {
         Class<?> type = DeclaredTypes.raw(declared);
         return !isLeaf(type)
                 && !type.getPackageName().equals("jakarta.json")
-                && (isContainerObject(type) || matches(STANDARD, type) || isOpenInterface(declared));
+                && !isUpload(type)
+                && (isContainerObject(type)
+                        || matches(STANDARD, type)
+                        || isOpenInterface(declared)
+                        || isJdkService(type));
+    }
+
+    /** An upload, such as a servlet's {@code Part}, is a stream or hands one out. */
+    private static boolean isUpload(Class<?> type) {
+        return InputStream.class.isAssignableFrom(type)
+                || Reader.class.isAssignableFrom(type)
+                || Stream.of(type.getMethods())
+                        .anyMatch(method ->
+                                method.getParameterCount() == 0 && method.getReturnType() == InputStream.class);
+    }
+
+    /** The JDK's values are serializable, unlike a {@code Clock} or a {@code Logger}. */
+    private static boolean isJdkService(Class<?> type) {
+        return JdkClasses.contains(type) && !mayBePayload(type) && !Serializable.class.isAssignableFrom(type);
     }
 
     private static boolean matches(Pattern names, Class<?> type) {
