@@ -28,6 +28,10 @@ need_galera() {
   [[ -x /usr/sbin/mariadbd && -f /usr/lib/galera/libgalera_smm.so ]] || from_debian galera-4 mariadb-server-core
 }
 
+need_twemproxy() {
+  [[ -x /usr/sbin/nutcracker ]] || from_debian nutcracker
+}
+
 # For Helidon and the servers of Jakarta EE 11. The tests find it through the variable.
 need_new_jdk() {
   local home installed=$tools/openjdk/lib/jvm

@@ -75,7 +75,7 @@ public interface IdempotencyContext {
      * {@link TransactionLostException}, because the caller's work is rolled back, too. An exception that the method
      * throws reaches the caller in either case.
      *
-     * @throws IllegalStateException if no attempt runs on this thread, or if the method has already ended
+     * @throws IllegalStateException if no idempotent method runs on this thread, or if the method has already ended
      * @throws UnsupportedOperationException if an implementation other than the library's does not override this method
      */
     default void markNotDone() {

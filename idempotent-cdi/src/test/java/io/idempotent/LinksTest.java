@@ -62,6 +62,7 @@ class LinksTest {
             "docs/operations.md",
             "docs/operations.md#a-frozen-or-disconnected-node",
             "docs/quarkus.md",
+            "docs/runbooks.md#an-unresponsive-database",
             "docs/scaling.md#citus",
             "docs/scaling.md#partitions",
             "docs/security.md",

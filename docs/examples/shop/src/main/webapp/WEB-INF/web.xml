@@ -1,4 +1,9 @@
 <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
+  <!-- With Redisson, WildFly would write responses with Jackson, which ignores @JsonbTransient. -->
+  <context-param>
+    <param-name>resteasy.preferJacksonOverJsonB</param-name>
+    <param-value>false</param-value>
+  </context-param>
   <error-page>
     <exception-type>jakarta.faces.application.ViewExpiredException</exception-type>
     <location>/expired.html</location>

@@ -14,6 +14,7 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** What the log and the monitoring show of a start. */
 class StartupReportTest {
@@ -175,6 +177,10 @@ class StartupReportTest {
     }
 
     private List<String> warnings(String units) throws IOException {
+        return warnings(units, StartupReportTest::start);
+    }
+
+    private List<String> warnings(String units, Supplier<Application> start) throws IOException {
         Files.writeString(Files.createDirectory(module.resolve("META-INF")).resolve("persistence.xml"), units);
         try (LogBook log = LogBook.open();
                 URLClassLoader loader =
@@ -188,8 +194,16 @@ class StartupReportTest {
                                         : super.getResources(name);
                             }
                         }) {
-            Modules.in(loader, StartupReportTest::start).close();
+            Modules.in(loader, start).close();
             return log.warnings();
         }
+    }
+
+    @Test
+    void withoutAStore_theErrorHasTheLinesToCopy() {
+        assertThatThrownBy(() -> warnings(unit("orders"), () -> Application.start(Map.of(), Desk.class)))
+                .hasMessageContainingAll(
+                        "IDEMPOTENT-204",
+                        "\nidempotent.datasource=orders\nidempotent.defaults=" + DefaultsLevel.NEWEST + "\n");
     }
 }

@@ -32,4 +32,9 @@ public record BareServer(Optional<ExecutorService> managedThreads) implements Se
                 .orElse(Map.of());
         return Optional.ofNullable(names.get(name)).map(type::cast);
     }
+
+    @Override
+    public boolean has(Class<?> type) {
+        return false;
+    }
 }

@@ -5,8 +5,8 @@ package io.idempotent.jaxrs;
 import java.util.Optional;
 
 import jakarta.annotation.Priority;
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.ContextNotActiveException;
+import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.core.Context;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * mapper for the same exception takes precedence.
  */
 @Provider
-@ApplicationScoped
+@Dependent // Each JAX-RS application of a WAR needs its own instance, because it injects its own @Context.
 @Priority(Priorities.USER + 1000)
 public class IdempotencyExceptionMapper implements ExceptionMapper<IdempotencyException> {
     private static final System.Logger LOG = System.getLogger("io.idempotent");

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.container.DynamicFeature;
@@ -20,6 +20,7 @@ import jakarta.ws.rs.ext.Providers;
 import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.jaxrs.internal.platform.Resteasy;
 import io.idempotent.jaxrs.internal.platform.TransactionMappers;
+import io.idempotent.jaxrs.internal.platform.WildFlyJson;
 import io.idempotent.jaxrs.internal.provider.Classifier;
 import io.idempotent.jaxrs.internal.provider.LeavesEntity;
 import io.idempotent.jaxrs.internal.replay.Resource;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * after a rollback. Every method gets the {@link CallerFilter}.
  */
 @Provider
-@ApplicationScoped
+@Dependent // Each JAX-RS application of a WAR needs its own instance, because it injects its own @Context.
 @LeavesEntity
 public class IdempotencyFeature implements DynamicFeature {
     @Context
@@ -49,6 +50,7 @@ public class IdempotencyFeature implements DynamicFeature {
 
     private volatile @Nullable Classifier classifier;
     private final AtomicBoolean hasCheckedMapper = new AtomicBoolean();
+    private final AtomicBoolean hasCheckedJson = new AtomicBoolean();
 
     /** Creates the feature. Only the server calls this constructor. */
     public IdempotencyFeature() {
@@ -69,6 +71,9 @@ public class IdempotencyFeature implements DynamicFeature {
         visibleBridge().ifPresent(bridge -> {
             CallerFilter.register(bridge, context);
             RollbackFilters.register(resource, bridge, context);
+            if (!hasCheckedJson.getAndSet(true)) {
+                Resteasy.providers(context, providers).ifPresent(found -> WildFlyJson.warnIfSwitched(found, bridge));
+            }
         });
         EventLoopFilters.register(resource, context);
         RunningRequestFilter.register(resource, context);

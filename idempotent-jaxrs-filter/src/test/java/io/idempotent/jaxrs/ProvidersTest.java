@@ -5,6 +5,8 @@ package io.idempotent.jaxrs;
 import java.util.stream.Stream;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Dependent;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.ext.Provider;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -29,9 +31,14 @@ class ProvidersTest {
                         .isNotEmpty());
     }
 
+    /** A shared instance would have the {@code @Context} of only one JAX-RS application. */
     @Test
     void everyProvider_isABeanWithAScope() {
-        assertThat(providers()).allSatisfy(provider -> assertThat(provider).hasAnnotation(ApplicationScoped.class));
+        assertThat(providers()).allSatisfy(provider -> {
+            boolean hasContext =
+                    Stream.of(provider.getDeclaredFields()).anyMatch(field -> field.isAnnotationPresent(Context.class));
+            assertThat(provider).hasAnnotation(hasContext ? Dependent.class : ApplicationScoped.class);
+        });
     }
 
     private static Stream<Class<?>> providers() {

@@ -179,12 +179,17 @@ public final class CommitPoint {
      */
     public static TransactionLostException lostAfterReturn(Attempt attempt) {
         return attempt.state().method().runs().isNotDone()
-                ? new TransactionLostException(
-                        attempt.operationName(),
-                        "the method called markNotDone() in a transaction that may be its caller's, which is rolled back. To"
-                                + " return a result instead, give the method REQUIRES_NEW.",
-                        null)
+                ? notDoneInCallersTransaction(attempt.operationName())
                 : new TransactionLostException(attempt.operationName());
+    }
+
+    /** Tells a caller that its own work is lost, too. */
+    public static TransactionLostException notDoneInCallersTransaction(String operation) {
+        return new TransactionLostException(
+                operation,
+                "the method called markNotDone() in a transaction that may be its caller's, which is rolled back. To"
+                        + " return a result instead, give the method REQUIRES_NEW.",
+                null);
     }
 
     private static @Nullable Object around(

@@ -426,8 +426,7 @@ public final class OutcomeRecorder {
                         .each(
                                 Message.RELEASE_FAILED,
                                 "the key of a failed call could not be " + consequence
-                                        + " when the store is back, or the lease expires.",
-                                cause));
+                                        + " when the store is back, or the lease expires."));
         return reply;
     }
 

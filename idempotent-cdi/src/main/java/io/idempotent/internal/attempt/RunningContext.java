@@ -12,8 +12,10 @@ import io.idempotent.IdempotencyContext;
  * Implements {@link IdempotencyContext} by delegating to an attempt.
  *
  * @param attempt returns the attempt of the calling thread or, for a captured context, always the same attempt
+ * @param keylessNotDone finds what {@link #markNotDone} does in a call without a key, which has no attempt
  */
-public record RunningContext(Supplier<Optional<Attempt>> attempt) implements IdempotencyContext {
+public record RunningContext(Supplier<Optional<Attempt>> attempt, Supplier<Optional<Runnable>> keylessNotDone)
+        implements IdempotencyContext {
     @Override
     public boolean isActive() {
         return attempt.get().isPresent();
@@ -48,12 +50,17 @@ public record RunningContext(Supplier<Optional<Attempt>> attempt) implements Ide
 
     @Override
     public void markNotDone() {
-        present().markNotDone();
+        keylessNotDone
+                .get()
+                .filter(any -> !isActive())
+                .orElseGet(() -> present()::markNotDone)
+                .run();
     }
 
     @Override
     public IdempotencyContext capture() {
-        Optional<Attempt> captured = Optional.of(present());
-        return new RunningContext(() -> captured);
+        Optional<Runnable> keyless = keylessNotDone.get();
+        Optional<Attempt> captured = keyless.isPresent() ? attempt.get() : Optional.of(present());
+        return new RunningContext(() -> captured, () -> keyless);
     }
 }

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a periodic task on an executor, unless its previous run is still going on. If the task throws or the executor
@@ -19,6 +20,7 @@ public final class NonOverlappingTask {
     private final Round round;
     private final AtomicBoolean isRunning = new AtomicBoolean();
     private final AtomicBoolean isRejected = new AtomicBoolean();
+    private final AtomicBoolean hasFailed = new AtomicBoolean();
 
     /**
      * Wraps a task without starting it.
@@ -67,8 +69,13 @@ public final class NonOverlappingTask {
         isRejected.set(false);
         try {
             round.run();
+            hasFailed.set(false);
         } catch (Throwable failure) {
-            warn("did not finish; it continues later.", failure);
+            // During an outage every round fails, and the store has logged the cause.
+            System.getLogger("io.idempotent").log(System.Logger.Level.DEBUG, name + " failed", failure);
+            if (!hasFailed.getAndSet(true)) {
+                warn("did not finish (" + Problem.rootCause(failure) + "); it continues later.", null);
+            }
         } finally {
             isRunning.set(false);
         }
@@ -84,7 +91,7 @@ public final class NonOverlappingTask {
         }
     }
 
-    private void warn(String what, Throwable cause) {
+    private void warn(String what, @Nullable Throwable cause) {
         Warnings.log(new Problem(Message.BACKGROUND_WORK_FAILED, "background work", name + " " + what), cause);
     }
 }

@@ -30,4 +30,7 @@ public interface Bridge extends Attempts {
      * all config sources, so code that runs then must read settings only in such a check, or during a request.
      */
     void whenConfigured(Runnable check);
+
+    /** Returns whether the application has configured Redis, or has a client bean. This does not start the library. */
+    boolean usesRedisson();
 }

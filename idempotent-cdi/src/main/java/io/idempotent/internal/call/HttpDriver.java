@@ -3,6 +3,7 @@
 package io.idempotent.internal.call;
 
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -34,6 +35,9 @@ public final class HttpDriver {
     private final EventPublisher events;
     private final SyncDriver sync;
     private final AsyncDriver async;
+
+    @SuppressWarnings("ThreadLocalUsage") // Each application has its own calls.
+    private final ThreadLocal<@Nullable KeylessRollback> keylessMethod = new ThreadLocal<>();
 
     HttpDriver(DriverContext context, SyncDriver sync, AsyncDriver async) {
         this.transactions = context.transactions();
@@ -140,6 +144,24 @@ public final class HttpDriver {
      */
     public KeylessRollback keyless(Operation operation, Caller caller, boolean isRequest) {
         return new KeylessRollback(transactions, operation, caller, isRequest);
+    }
+
+    /** Runs the method of a call without a key, so that {@link #keylessNotDone} finds that call. */
+    public @Nullable Object atKeylessMethod(KeylessRollback call, Callable<? extends @Nullable Object> method)
+            throws Exception {
+        KeylessRollback around = keylessMethod.get();
+        keylessMethod.set(call);
+        call.methodStarts();
+        try {
+            return method.call();
+        } finally {
+            keylessMethod.set(around);
+        }
+    }
+
+    /** Returns what {@code markNotDone()} does for the call without a key that runs on this thread. */
+    public Optional<Runnable> keylessNotDone() {
+        return Optional.ofNullable(keylessMethod.get()).map(call -> call::markNotDone);
     }
 
     /** Runs the resource method under the attempt that the request filter has begun. */

@@ -10,6 +10,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 import io.idempotent.OnErrorStatus;
+import io.idempotent.TransactionLostException;
+import io.idempotent.internal.attempt.CommitPoint;
 import io.idempotent.internal.attempt.MethodRuns;
 import io.idempotent.internal.call.CallDriver.Caller;
 import io.idempotent.internal.operation.Operation;
@@ -28,6 +30,14 @@ public final class KeylessRollback {
     private final Operation operation;
     private final Optional<Transaction> callers;
     private final boolean isRequest;
+    private volatile Mark mark = Mark.NONE;
+
+    /** Tells which run of the method in the current transaction has called {@code markNotDone()}. */
+    private enum Mark {
+        NONE,
+        LAST_RUN,
+        EARLIER_RUN
+    }
 
     KeylessRollback(
             Supplier<Optional<Transaction>> transactions, Operation operation, Caller caller, boolean isRequest) {
@@ -37,10 +47,21 @@ public final class KeylessRollback {
         this.isRequest = isRequest;
     }
 
-    /** Returns whether one of the library's rollback rules is enabled, and the calling thread has a transaction. */
+    /** Returns whether the call runs in a transaction, which {@link #inTransaction} must then follow. */
     public boolean mayRollBack() {
-        return (operation.rules().rollback().onAnyException() || rollsBackErrorStatus())
-                && transactions.get().isPresent();
+        return transactions.get().isPresent();
+    }
+
+    /** Rolls the transaction back when the method ends. */
+    void markNotDone() {
+        mark = Mark.LAST_RUN;
+    }
+
+    /** An interceptor can retry the method in the same transaction, which must still roll back. */
+    void methodStarts() {
+        if (mark == Mark.LAST_RUN) {
+            mark = Mark.EARLIER_RUN;
+        }
     }
 
     private boolean rollsBackErrorStatus() {
@@ -54,10 +75,12 @@ public final class KeylessRollback {
             return rest.call();
         }
         Transaction transaction = found.get();
+        mark = Mark.NONE;
         Object result;
         try {
             result = rest.call();
         } catch (RuntimeException leftToContainer) {
+            rollBackIfNotDone(transaction);
             throw leftToContainer;
         } catch (Throwable failure) {
             threw(transaction, failure);
@@ -82,6 +105,13 @@ public final class KeylessRollback {
      * getting an exception.
      */
     private void returned(Transaction transaction, @Nullable Object result) {
+        rollBackIfNotDone(transaction);
+        if (mark == Mark.EARLIER_RUN) {
+            throw new TransactionLostException(operation.name());
+        }
+        if (mark == Mark.LAST_RUN && !isRequest && !isOwn(transaction)) {
+            throw CommitPoint.notDoneInCallersTransaction(operation.name());
+        }
         if (result != null
                 && rollsBackErrorStatus()
                 && (isRequest || isOwn(transaction))
@@ -98,6 +128,7 @@ public final class KeylessRollback {
      * as a success.
      */
     private void threw(Transaction transaction, Throwable failure) {
+        rollBackIfNotDone(transaction);
         if (isOwn(transaction)
                 && operation.rules().rollsBackAsAnyException(failure)
                 && status(failure) != PendingAnswer.Kind.SUCCESS) {
@@ -118,5 +149,11 @@ public final class KeylessRollback {
 
     private boolean isOwn(Transaction transaction) {
         return !callers.equals(Optional.of(transaction));
+    }
+
+    private void rollBackIfNotDone(Transaction transaction) {
+        if (mark != Mark.NONE && transaction.isActive()) {
+            transaction.setRollbackOnly();
+        }
     }
 }

@@ -63,7 +63,9 @@ public final class Waiters {
                 warnings.once(
                         Message.TOO_MANY_WAITING,
                         "a call was rejected before its waitLimit, because " + most
-                                + " calls already wait on this node. Raise idempotent.max-waiting-calls, but keep"
+                                + " calls already wait on this node. Find out why the first calls are slow;"
+                                + " see docs/runbooks.md#an-unresponsive-database. If they are healthy, raise"
+                                + " idempotent.max-waiting-calls, but keep"
                                 + " it below the server's number of request threads");
             }
             return first;

@@ -33,6 +33,7 @@ import io.idempotent.internal.deployment.DefinitionCheck;
 import io.idempotent.internal.deployment.OverrideCheck;
 import io.idempotent.internal.monitoring.ActivityLog;
 import io.idempotent.internal.monitoring.Telemetry;
+import io.idempotent.internal.platform.PersistenceUnits;
 import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.platform.RequestThreads;
 import io.idempotent.internal.reconcile.ReconciliationJob;
@@ -85,10 +86,18 @@ record Bootstrap(
         GracefulShutdown shutdown,
         List<AutoCloseable> resources) {
 
-    static final Problem NO_STORE = new Problem(
-            Message.NO_STORE,
-            "idempotent.store",
-            "there is no store; set idempotent.datasource, idempotent.redis.address, or both");
+    /** Returns the error for an application without a store, with the lines that the README recommends. */
+    static Problem noStore(List<ClassLoader> modules) {
+        List<String> ofUnits = PersistenceUnits.datasources(modules, ConfigProvider.getConfig());
+        return new Problem(
+                Message.NO_STORE,
+                "idempotent.store",
+                "there is no store; set idempotent.datasource, idempotent.redis.address, or both\n" + "For the database"
+                        + " that your methods write to, copy these lines into your MicroProfile Config properties:\n"
+                        + "idempotent.datasource="
+                        + (ofUnits.size() == 1 ? ofUnits.get(0) : "<the name of that datasource>") + "\n"
+                        + OlderLevel.recommendedSetting() + "\n");
+    }
 
     /**
      * Starts the library. Returns empty if the application does not use the library yet: no method is annotated, and no
@@ -173,7 +182,7 @@ record Bootstrap(
             if (methods.isEmpty()) {
                 return Optional.empty();
             }
-            problems.add(NO_STORE);
+            problems.add(noStore(application.modules()));
         }
         if (server.bean(ResultCodec.class).isEmpty()) {
             DefinitionCheck.withoutJson().ifPresent(problems::add);

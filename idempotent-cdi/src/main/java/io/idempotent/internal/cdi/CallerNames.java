@@ -50,7 +50,7 @@ final class CallerNames {
 
     /** Returns whether the application or the container can identify the caller of a method without an HTTP request. */
     boolean hasSource() {
-        return resolver.isPresent() || server.bean(Principal.class).isPresent();
+        return resolver.isPresent() || server.has(Principal.class);
     }
 
     /**
@@ -66,7 +66,7 @@ final class CallerNames {
         Optional<String> ofRequest = ofRequest();
         Optional<String> ofContainer;
         try {
-            ofContainer = server.bean(Principal.class).flatMap(CallerNames::name);
+            ofContainer = server.read(Principal.class, CallerNames::name);
         } catch (RuntimeException noLogin) {
             // Some containers throw if they have authenticated nobody.
             return Optional.of(ofRequest.orElseThrow(() -> noLogin));

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
-import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.inject.Any;
@@ -23,6 +23,7 @@ import jakarta.enterprise.inject.spi.BeanContainer;
 import io.idempotent.IdempotencyEvent;
 import io.idempotent.Reconciles;
 import io.idempotent.internal.attempt.EventPublisher;
+import io.idempotent.internal.bridge.BorrowedBean;
 import io.idempotent.internal.platform.EventLoop;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
@@ -66,31 +67,29 @@ final class CdiLookup implements ServerLookup {
 
     /** Runs the work in a request context, which is activated unless the thread already has one. */
     <T> T inRequestContext(Callable<T> work) throws Exception {
-        RequestContextController context =
-                beans.select(RequestContextController.class).get();
-        boolean opened = context.activate();
-        try {
-            return work.call();
-        } finally {
-            if (opened) {
-                context.deactivate();
+        try (BorrowedBean<RequestContextController> controller =
+                BorrowedBean.of(beans.select(RequestContextController.class))) {
+            RequestContextController context = controller.get();
+            boolean opened = context.activate();
+            try {
+                return work.call();
+            } finally {
+                if (opened) {
+                    context.deactivate();
+                }
             }
         }
     }
 
     private Verdict reconcileInContext(DoubtfulAttempt attempt) throws Exception {
-        Instance.Handle<Reconciler> handle = reconciler(attempt.operation()).getHandle();
-        try {
-            return handle.get().reconcile(attempt);
-        } finally {
-            if (handle.getBean().getScope().equals(Dependent.class)) {
-                handle.destroy();
-            }
+        try (BorrowedBean<Reconciler> reconciler = BorrowedBean.of(reconciler(attempt.operation()))) {
+            return reconciler.get().reconcile(attempt);
         }
     }
 
     /** Returns whether at least one bean has the given type, with any qualifier. */
-    boolean has(Class<?> type) {
+    @Override
+    public boolean has(Class<?> type) {
         return !beans.select(type, Any.Literal.INSTANCE).isUnsatisfied();
     }
 
@@ -142,8 +141,28 @@ final class CdiLookup implements ServerLookup {
 
     @Override
     public <T> Optional<T> bean(Class<T> type) {
+        return one(candidates(type), type);
+    }
+
+    /** Returns whether {@link #bean(Class)} would find a bean, and creates no instance. */
+    boolean hasOne(Class<?> type) {
+        return candidates(type).isResolvable();
+    }
+
+    /** Reads a value from that bean, for a lookup that is repeated. A dependent bean is destroyed afterwards. */
+    <T, R> Optional<R> read(Class<T> type, Function<T, Optional<R>> reader) {
+        Instance<T> found = candidates(type);
+        if (found.isUnsatisfied()) {
+            return Optional.empty();
+        }
+        try (BorrowedBean<T> bean = BorrowedBean.of(found)) {
+            return reader.apply(bean.get());
+        }
+    }
+
+    private <T> Instance<T> candidates(Class<T> type) {
         Instance<T> usual = beans.select(type, Default.Literal.INSTANCE);
-        return one(usual.isResolvable() ? usual : beans.select(type, Any.Literal.INSTANCE), type);
+        return usual.isResolvable() ? usual : beans.select(type, Any.Literal.INSTANCE);
     }
 
     @Override

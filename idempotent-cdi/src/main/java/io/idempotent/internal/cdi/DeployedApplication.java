@@ -38,7 +38,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
  */
 record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked, Optional<Components> discovered) {
     DeployedApplication(CdiLookup server, Optional<Components> discovered) {
-        this(server, server.bean(IdempotentClasses.class), discovered);
+        this(server, server.read(IdempotentClasses.class, Optional::of), discovered);
     }
 
     /** Returns the known classes with idempotent methods. A class that is missing here is checked at its first call. */

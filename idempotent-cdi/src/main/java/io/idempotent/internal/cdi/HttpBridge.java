@@ -33,6 +33,7 @@ import io.idempotent.internal.deployment.BeanMethod;
 import io.idempotent.internal.deployment.ReachedCode;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.platform.Quarkus;
+import io.idempotent.internal.redis.RedissonVersion;
 import io.idempotent.internal.settings.Findings;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
@@ -125,7 +126,7 @@ public class HttpBridge implements Bridge {
         Supplier<Optional<Transaction>> known = transactions;
         if (known == null) {
             // The library is not started for this, because an application without idempotent calls needs no store.
-            known = ServerTransactions.of(runtime.application().server());
+            known = ServerTransactions.of(runtime.lookup());
             transactions = known;
         }
         RollbackCheck check = new RollbackCheck(
@@ -175,6 +176,11 @@ public class HttpBridge implements Bridge {
     @Override
     public boolean recognizesRetries() {
         return runtime.settings().replays().recognizesRetries();
+    }
+
+    @Override
+    public boolean usesRedisson() {
+        return runtime.settings().redis().isConfigured() || RedissonVersion.hasClientBean(runtime.lookup());
     }
 
     @Override
@@ -235,7 +241,7 @@ public class HttpBridge implements Bridge {
 
     @Override
     public void whenConfigured(Runnable check) {
-        if (hasStarted || !Quarkus.isArc(runtime.application().server().container())) {
+        if (hasStarted || !Quarkus.isArc(runtime.lookup().container())) {
             check.run();
         } else {
             postponedChecks.add(check);

@@ -105,7 +105,7 @@ public class IdempotencyRuntime {
             @Observes @Initialized(ApplicationScoped.class) @Priority(Interceptor.Priority.LIBRARY_BEFORE)
                     Object application) {
         if (!isQuarkus()) {
-            awaitsServlets = GlassFish.firesStartupEarly(new CdiLookup(beans.orElseThrow(), container.orElseThrow()))
+            awaitsServlets = GlassFish.firesStartupEarly(lookup())
                     || (ServerLookup.hasClass("jakarta.servlet.ServletContext")
                             && ServletStartup.register(application));
             startOnce();
@@ -163,7 +163,7 @@ public class IdempotencyRuntime {
      * call the library's listener before the application's listeners, which may migrate the database.
      */
     public void listenersInitialized() {
-        if (GlassFish.firesStartupEarly(new CdiLookup(beans.orElseThrow(), container.orElseThrow()))) {
+        if (GlassFish.firesStartupEarly(lookup())) {
             servletsInitialized();
         }
     }
@@ -278,13 +278,15 @@ public class IdempotencyRuntime {
 
     /** Returns whether the calling thread runs in an application server, which binds the application's name in JNDI. */
     boolean isInServer() {
-        return new CdiLookup(beans.orElseThrow(), container.orElseThrow())
-                .jndi(Object.class, "java:app/AppName")
-                .isPresent();
+        return lookup().jndi(Object.class, "java:app/AppName").isPresent();
     }
 
     DeployedApplication application() {
-        return new DeployedApplication(new CdiLookup(beans.orElseThrow(), container.orElseThrow()), components);
+        return new DeployedApplication(lookup(), components);
+    }
+
+    CdiLookup lookup() {
+        return new CdiLookup(beans.orElseThrow(), container.orElseThrow());
     }
 
     /**
@@ -306,7 +308,11 @@ public class IdempotencyRuntime {
 
     Bootstrap started() {
         Bootstrap known = started;
-        return known != null ? known : startOnce().orElseThrow(() -> Bootstrap.NO_STORE.refusal("startup"));
+        return known != null
+                ? known
+                : startOnce()
+                        .orElseThrow(
+                                () -> Bootstrap.noStore(application().modules()).refusal("startup"));
     }
 
     /**
@@ -357,7 +363,7 @@ public class IdempotencyRuntime {
      */
     void shutDown(@Observes @Priority(Integer.MAX_VALUE) Shutdown event) {
         if (isQuarkus() && started != null) {
-            Quarkus.pauseScheduler(new CdiLookup(beans.orElseThrow(), container.orElseThrow()));
+            Quarkus.pauseScheduler(lookup());
         }
         awaitRunningCalls();
     }
@@ -420,7 +426,10 @@ public class IdempotencyRuntime {
     @Produces
     @ApplicationScoped
     IdempotencyContext context() {
-        return new RunningContext(this::innermost);
+        return new RunningContext(
+                this::innermost,
+                () -> Optional.ofNullable(started)
+                        .flatMap(known -> known.drivers().http().keylessNotDone()));
     }
 
     /**

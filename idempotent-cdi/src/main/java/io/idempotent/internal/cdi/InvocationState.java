@@ -190,6 +190,9 @@ final class InvocationState {
     /** Does the work of {@link MethodInterceptor}, directly around the application's method. */
     @Nullable
     Object atMethod(InvocationContext invocation) throws Exception {
+        if (keyless.isPresent()) {
+            return runtime.drivers().http().atKeylessMethod(keyless.get(), invocation::proceed);
+        }
         if (attempt.isEmpty() || atMethod == Thread.currentThread()) {
             return invocation.proceed();
         }

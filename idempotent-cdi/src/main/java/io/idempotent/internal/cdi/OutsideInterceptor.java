@@ -250,9 +250,7 @@ public class OutsideInterceptor implements Serializable {
     }
 
     private Call scheduled(Call call, InvocationContext invocation) {
-        return call.operation().definition().hasPeriod()
-                ? call.on(Schedulers.of(invocation, runtime.application().server()))
-                : call;
+        return call.operation().definition().hasPeriod() ? call.on(Schedulers.of(invocation, runtime.lookup())) : call;
     }
 
     private static void warnOfReactiveTransaction(Operation operation) {

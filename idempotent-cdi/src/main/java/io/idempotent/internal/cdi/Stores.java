@@ -247,7 +247,7 @@ final class Stores {
                         all -> new DeferredStore(() -> all.current().sql()))
                 .or(() -> volatileStore)
                 .orElseGet(() -> new DeferredStore(() -> {
-                    throw Bootstrap.NO_STORE.refusal("idempotent/token");
+                    throw Bootstrap.noStore(List.of()).refusal("idempotent/token");
                 }));
     }
 
@@ -329,7 +329,17 @@ final class Stores {
             reportOldRedisson();
             return Optional.empty();
         }
-        return RedisBackend.ofApplication(server, wanted).or(this::built);
+        if (server.hasOne(RedisBackend.clientType())) {
+            return Optional.of(RedisBackend.ofApplication(server, wanted));
+        }
+        if (!wanted.isConfigured() && RedissonVersion.hasClientBean(server)) {
+            problem(
+                    Message.SEVERAL_REDISSON_CLIENTS,
+                    "idempotent.redis",
+                    "there are several RedissonClient beans; give exactly one the qualifier @Default, or set"
+                            + " idempotent.redis.address");
+        }
+        return built();
     }
 
     /**

@@ -39,4 +39,9 @@ public final class CachedLookup implements ServerLookup {
         found.ifPresent(resource -> resources.put(name, resource));
         return found;
     }
+
+    @Override
+    public boolean has(Class<?> type) {
+        return server.has(type);
+    }
 }

@@ -51,8 +51,7 @@ public final class FragileTimers {
                             .each(
                                     Message.TICK_WITHOUT_STORE,
                                     "a tick is missed on this node, because the store is unavailable. The job runs again at"
-                                            + " the first tick after the store is back",
-                                    outage);
+                                            + " the first tick after the store is back");
                     return Optional.empty();
                 }
                 LockSupport.parkNanos(RETRY_DELAY.toNanos());

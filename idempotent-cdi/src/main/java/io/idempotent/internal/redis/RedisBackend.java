@@ -66,13 +66,13 @@ public final class RedisBackend implements AutoCloseable {
 
     private static final long SHUTDOWN_SECONDS = 2;
 
-    private final RedissonClient client;
+    private final Supplier<RedissonClient> client;
     private final boolean ownsClient;
     private final String keyPrefix;
     private final Duration timeout;
     private final RedisStore store;
 
-    RedisBackend(RedissonClient client, boolean ownsClient, Settings.Redis settings) {
+    RedisBackend(Supplier<RedissonClient> client, boolean ownsClient, Settings.Redis settings) {
         this.client = client;
         this.ownsClient = ownsClient;
         this.keyPrefix = settings.keyPrefix();
@@ -81,15 +81,14 @@ public final class RedisBackend implements AutoCloseable {
                 client, Scripts.load(keyPrefix).with(settings.tablePrefix()), timeout, settings.sharing());
     }
 
-    /**
-     * Creates a backend that uses the application's own {@link RedissonClient} bean.
-     *
-     * @param server looks up the bean
-     * @param settings provides the prefix of the Redis keys, and the timeout for replies
-     * @return the backend, or empty if the application has no such bean
-     */
-    public static Optional<RedisBackend> ofApplication(ServerLookup server, Settings.Redis settings) {
-        return server.bean(RedissonClient.class).map(client -> new RedisBackend(client, false, settings));
+    /** Uses the application's client bean, and never shuts it down. While the bean cannot be produced, Redis counts as down. */
+    public static RedisBackend ofApplication(ServerLookup server, Settings.Redis settings) {
+        return new RedisBackend(new ClientBean(server), false, settings);
+    }
+
+    /** Returns the type of that bean, for classes that must load without Redisson. */
+    public static Class<?> clientType() {
+        return RedissonClient.class;
     }
 
     /**
@@ -110,7 +109,7 @@ public final class RedisBackend implements AutoCloseable {
      */
     public static RedisBackend built(Settings.Redis settings, Optional<Integer> connections) {
         RedissonClient client = onTemporaryThread(() -> Redisson.create(config(settings, connections)));
-        return new RedisBackend(client, true, settings);
+        return new RedisBackend(() -> client, true, settings);
     }
 
     /**
@@ -166,7 +165,8 @@ public final class RedisBackend implements AutoCloseable {
         Config config = new Config()
                 .setThreads(LISTENER_THREADS)
                 .setNettyThreads(Math.max(2, Runtime.getRuntime().availableProcessors()))
-                .setUseScriptCache(true);
+                // The cache sends SCRIPT LOAD, which some proxies reject. The shared connection still sends EVALSHA.
+                .setUseScriptCache(false);
         config.useSingleServer()
                 .setAddress(parts.group("server"))
                 .setDatabase(database.length() < 2 ? 0 : Integer.parseInt(database.substring(1)))
@@ -225,7 +225,7 @@ public final class RedisBackend implements AutoCloseable {
     }
 
     RedissonClient client() {
-        return client;
+        return client.get();
     }
 
     /**
@@ -257,7 +257,7 @@ public final class RedisBackend implements AutoCloseable {
     public void close() {
         store.close();
         if (ownsClient) {
-            connect(() -> client.shutdown(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS));
+            connect(() -> client().shutdown(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS));
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -65,13 +66,13 @@ public final class RedisProbe {
     /** Matches the end of a Redisson error message, which quotes the command that was sent and must not be logged. */
     private static final Pattern SENT = Pattern.compile("(?s)(\\.? channel:| script:| Check connection|,? command:).*");
 
-    private final RedissonClient client;
+    private final Supplier<RedissonClient> client;
     private final String keyPrefix;
     private final Duration timeout;
     private final AtomicBoolean isKnown = new AtomicBoolean();
     private volatile boolean wasRedirected;
 
-    RedisProbe(RedissonClient client, String keyPrefix, Duration timeout) {
+    RedisProbe(Supplier<RedissonClient> client, String keyPrefix, Duration timeout) {
         this.client = client;
         this.keyPrefix = keyPrefix;
         this.timeout = timeout;
@@ -84,7 +85,7 @@ public final class RedisProbe {
      */
     public String server() {
         try {
-            return ADDRESS.matcher(client.getConfig().toYAML())
+            return ADDRESS.matcher(client.get().getConfig().toYAML())
                     .results()
                     .map(address -> address.group(1))
                     .collect(Collectors.joining(", ", "Redis at ", ""));
@@ -106,11 +107,13 @@ public final class RedisProbe {
         } catch (TimeoutException silence) {
             throw new IllegalStateException("no reply within " + limit.toMillis() + " ms", silence);
         } catch (Exception failure) {
-            wasRedirected = !client.getConfig().isClusterConfig() && isRedirection(failure);
+            wasRedirected = failure instanceof ExecutionException
+                    && isRedirection(failure)
+                    && !client.get().getConfig().isClusterConfig();
             throw new IllegalStateException(wasRedirected ? CLUSTER_NODE : reason(failure), failure);
         }
         if (isKnown.compareAndSet(false, true)) {
-            warnings(client)
+            warnings(client.get())
                     .forEach(warning -> Warnings.log(new Problem(Message.UNSAFE_REDIS, "idempotent.redis", warning)));
         }
     }
@@ -131,8 +134,8 @@ public final class RedisProbe {
      * server must reply for every key.
      */
     private CompletableFuture<?> reply(long until) {
-        RScript script = client.getScript(ByteArrayCodec.INSTANCE);
-        boolean isCluster = client.getConfig().isClusterConfig();
+        RScript script = client.get().getScript(ByteArrayCodec.INSTANCE);
+        boolean isCluster = client.get().getConfig().isClusterConfig();
         List<CompletableFuture<Object>> replies = new ArrayList<>();
         for (int tag = 0; tag < KEY_COUNT; tag++) {
             List<Object> name = List.of(keyPrefix + "probe:{" + tag + "}" + UUID.randomUUID());

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 import io.idempotent.internal.redis.Scripts.Step;
@@ -43,31 +44,32 @@ final class RedisRenewal {
 
     private final BiFunction<List<Step>, Long, List<CompletableFuture<@Nullable List<?>>>> sender;
     private final Scripts scripts;
+    private final BooleanSupplier isCluster;
     private final Duration timeout;
-    private volatile int groupSize;
+    private volatile int groupSize = MAX_PER_SCRIPT;
 
     /**
      * Creates an instance that sends its scripts through the given function.
      *
      * @param sender sends several script calls together, and returns their replies in the same order. Its second
      *     argument is the deadline, as a value of {@code System.nanoTime()}
-     * @param groupSize the maximum number of leases that one script renews
+     * @param isCluster whether one script can renew only the leases of one slot
      */
     RedisRenewal(
             BiFunction<List<Step>, Long, List<CompletableFuture<@Nullable List<?>>>> sender,
             Scripts scripts,
-            int groupSize,
+            BooleanSupplier isCluster,
             Duration timeout) {
         this.sender = sender;
         this.scripts = scripts;
-        this.groupSize = groupSize;
+        this.isCluster = isCluster;
         this.timeout = timeout;
     }
 
     /** Renews the leases, and returns one result for each, in the order of the renewals. */
     List<Renewal.Answer> renew(List<Renewal> renewals) {
         int together = groupSize;
-        if (together == ONE_SLOT_EACH) {
+        if (together == ONE_SLOT_EACH || isCluster.getAsBoolean()) {
             return askEach(renewals);
         }
         // Renew the leases in groups, with one script per group. If Redis rejects a group's script, its leases get the

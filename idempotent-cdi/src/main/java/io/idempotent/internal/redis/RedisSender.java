@@ -46,7 +46,7 @@ final class RedisSender implements AutoCloseable {
     private static final int MAX_RETRIES = 10;
     private static final String OTHER_INTERNALS = "the client has unknown internals: ";
 
-    private final RScript scripts;
+    private final Supplier<RedissonClient> client;
     private final Settings.Sharing sharing;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
     private final BiFunction<RedisClient, String, SharedConnection> opening;
@@ -59,16 +59,32 @@ final class RedisSender implements AutoCloseable {
      */
     private volatile boolean isConnected;
 
+    private volatile @Nullable RScript scripts;
+
     RedisSender(
-            RedissonClient client,
+            Supplier<RedissonClient> client,
             Settings.Sharing sharing,
             BiFunction<RedisClient, String, SharedConnection> opening) {
-        this.scripts = client.getScript(ByteArrayCodec.INSTANCE);
+        this.client = client;
         this.sharing = sharing;
         this.opening = opening;
-        if (sharing != Settings.Sharing.NEVER) {
-            findNodes(client);
+    }
+
+    /** Examines the client at its first use, because the application's bean may not be usable at startup. */
+    private RScript scripts() {
+        RScript known = scripts;
+        if (known == null) {
+            known = client.get().getScript(ByteArrayCodec.INSTANCE);
+            if (sharing != Settings.Sharing.NEVER) {
+                findNodes(client.get());
+            }
+            scripts = known;
         }
+        return known;
+    }
+
+    boolean isCluster() {
+        return client.get().getConfig().isClusterConfig();
     }
 
     private void findNodes(RedissonClient client) {
@@ -212,7 +228,8 @@ final class RedisSender implements AutoCloseable {
     }
 
     private CompletableFuture<Object> eval(Step step) {
-        return scripts.<Object>evalAsync(
+        return scripts()
+                .<Object>evalAsync(
                         RScript.Mode.READ_WRITE,
                         step.script().text(),
                         RScript.ReturnType.VALUE,

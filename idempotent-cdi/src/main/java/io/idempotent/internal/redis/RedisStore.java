@@ -13,6 +13,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import io.idempotent.internal.redis.Scripts.Step;
 import io.idempotent.internal.settings.Settings;
@@ -42,7 +43,6 @@ import org.redisson.client.RedisClient;
 public final class RedisStore implements IdempotencyStore, RecordCache, JobStore, AutoCloseable {
 
     private final RedisSender sender;
-    private final int renewalBatchSize;
     private final Scripts scripts;
     private final RedisRenewal renewal;
     private final SecondFingerprints secondFingerprints;
@@ -58,14 +58,13 @@ public final class RedisStore implements IdempotencyStore, RecordCache, JobStore
      * @throws IllegalArgumentException if the prefix is invalid
      */
     public RedisStore(RedissonClient client, String keyPrefix, Duration timeout) {
-        this(client, Scripts.load(keyPrefix), timeout, Settings.Sharing.IF_SAFE);
+        this(() -> client, Scripts.load(keyPrefix), timeout, Settings.Sharing.IF_SAFE);
     }
 
-    RedisStore(RedissonClient client, Scripts scripts, Duration timeout, Settings.Sharing sharing) {
+    RedisStore(Supplier<RedissonClient> client, Scripts scripts, Duration timeout, Settings.Sharing sharing) {
         this(
                 new RedisSender(client, sharing, (node, name) -> SharedConnection.to(node, name, timeout)),
                 scripts,
-                renewalBatchSize(client),
                 timeout);
     }
 
@@ -74,19 +73,14 @@ public final class RedisStore implements IdempotencyStore, RecordCache, JobStore
             Scripts scripts,
             Duration timeout,
             BiFunction<RedisClient, String, SharedConnection> opening) {
-        this(new RedisSender(client, Settings.Sharing.ALWAYS, opening), scripts, renewalBatchSize(client), timeout);
+        this(new RedisSender(() -> client, Settings.Sharing.ALWAYS, opening), scripts, timeout);
     }
 
-    private static int renewalBatchSize(RedissonClient client) {
-        return client.getConfig().isClusterConfig() ? RedisRenewal.ONE_SLOT_EACH : RedisRenewal.MAX_PER_SCRIPT;
-    }
-
-    private RedisStore(RedisSender sender, Scripts scripts, int renewalBatchSize, Duration timeout) {
+    private RedisStore(RedisSender sender, Scripts scripts, Duration timeout) {
         this.sender = sender;
         this.scripts = scripts;
-        this.renewalBatchSize = renewalBatchSize;
         this.timeout = timeout;
-        this.renewal = new RedisRenewal(sender::sendAll, scripts, renewalBatchSize, timeout);
+        this.renewal = new RedisRenewal(sender::sendAll, scripts, sender::isCluster, timeout);
         this.secondFingerprints = new SecondFingerprints(sender, scripts, timeout);
     }
 
@@ -101,10 +95,7 @@ public final class RedisStore implements IdempotencyStore, RecordCache, JobStore
      */
     public RedisStore inFrontOf(Digest identity, Duration maxTimeout) {
         return new RedisStore(
-                sender,
-                scripts.ofDatabase(identity),
-                renewalBatchSize,
-                timeout.compareTo(maxTimeout) < 0 ? timeout : maxTimeout);
+                sender, scripts.ofDatabase(identity), timeout.compareTo(maxTimeout) < 0 ? timeout : maxTimeout);
     }
 
     @Override

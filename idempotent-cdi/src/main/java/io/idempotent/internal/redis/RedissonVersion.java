@@ -30,6 +30,6 @@ public final class RedissonVersion {
 
     /** Returns whether the application provides its own {@link RedissonClient} bean. */
     public static boolean hasClientBean(ServerLookup server) {
-        return isPresent() && server.bean(RedissonClient.class).isPresent();
+        return isPresent() && server.has(RedissonClient.class);
     }
 }

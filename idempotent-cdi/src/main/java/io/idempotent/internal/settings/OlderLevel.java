@@ -44,4 +44,9 @@ public final class OlderLevel {
         all.addAll(chosen);
         return all;
     }
+
+    /** Returns the line of a properties file that chooses the newest level. */
+    public static String recommendedSetting() {
+        return SaferDefault.LEVEL_SETTING + "=" + NEWEST;
+    }
 }

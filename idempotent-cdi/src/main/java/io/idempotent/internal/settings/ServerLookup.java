@@ -53,4 +53,7 @@ public interface ServerLookup {
      * @return the resource; empty if JNDI is not available, the name is not bound, or the bound object has another type
      */
     <T> Optional<T> jndi(Class<T> type, String name);
+
+    /** Returns whether there is a bean of this type, or several, with any qualifier. It creates no instance. */
+    boolean has(Class<?> type);
 }

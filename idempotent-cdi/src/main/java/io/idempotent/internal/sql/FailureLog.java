@@ -3,7 +3,12 @@
 package io.idempotent.internal.sql;
 
 import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
@@ -27,10 +32,16 @@ final class FailureLog {
      */
     private static final Pattern NOT_ENLISTED = Pattern.compile("(?i)enlist|non-XA");
 
+    private static final long NOT_FAILING = Long.MIN_VALUE;
+
+    private final LongSupplier ticker;
+    private final AtomicLong failingSince = new AtomicLong(NOT_FAILING);
     private final LogThrottle throttle;
+    private final AtomicBoolean isDown = new AtomicBoolean();
     private volatile DatasourceName datasource = DatasourceName.DEFAULT;
 
     FailureLog(LongSupplier ticker) {
+        this.ticker = ticker;
         this.throttle = new LogThrottle(ticker);
     }
 
@@ -94,20 +105,39 @@ final class FailureLog {
         }
     }
 
-    private void report(Exception failure, String details) {
+    /**
+     * Returns the first error with an SQLState. Pools wrap the driver's error in an exception without one, and errors
+     * from closing or rolling back come later in the list.
+     */
+    static Optional<SQLException> mainError(Exception failure) {
         List<SQLException> errors = RedactedSqlError.databaseErrors(failure);
-        if (errors.isEmpty()) {
-            return;
-        }
-        // Use the first error with an SQLState. Pools wrap the driver's error in an exception without one, and errors
-        // from closing or rolling back come later in the list.
-        SQLException error = errors.stream()
+        return errors.stream()
                 .filter(one -> one.getSQLState() != null)
                 .findFirst()
-                .orElse(errors.get(0));
+                .or(() -> errors.stream().findFirst());
+    }
+
+    private void report(Exception failure, String details) {
+        mainError(failure).ifPresent(error -> report(failure, error, details));
+    }
+
+    private void report(Exception failure, SQLException error, String details) {
         String cause =
                 error.getClass().getName() + ", SQLState " + error.getSQLState() + ", code " + error.getErrorCode();
-        if (throttle.isDue(cause)) {
+        if (isOutage(error)) {
+            // A pool can alternate between broken and new connections, so the throttle applies unless the outage lasts.
+            failingSince.compareAndSet(NOT_FAILING, ticker.getAsLong());
+            long since = failingSince.get();
+            boolean lasts = since != NOT_FAILING && ticker.getAsLong() - since > TimeUnit.SECONDS.toNanos(1);
+            if (!isDown.get() && (throttle.isDue(cause) || lasts) && isDown.compareAndSet(false, true)) {
+                Warnings.log(new Problem(
+                        Message.DATABASE_FAILED,
+                        datasource.place(),
+                        "the database failed (" + cause + reason(error)
+                                + "). Calls that need it are rejected as unavailable until it is back. " + details
+                                + "."));
+            }
+        } else if (throttle.isDue(cause)) {
             Warnings.log(
                     new Problem(
                             Message.DATABASE_FAILED,
@@ -116,5 +146,30 @@ final class FailureLog {
                                     + details + "; this cause is logged at most once a minute."),
                     RedactedSqlError.redact(failure));
         }
+    }
+
+    /** A pool that gets no connection reports no SQLState. The others are a broken connection, and a server's shutdown. */
+    static boolean isOutage(SQLException error) {
+        return error.getSQLState() == null
+                || error.getSQLState().matches("08...|57P..")
+                || error instanceof SQLNonTransientConnectionException;
+    }
+
+    /** Notes that a statement has succeeded, which ends an outage. */
+    void responded() {
+        if (failingSince.get() != NOT_FAILING) {
+            failingSince.set(NOT_FAILING);
+        }
+        if (isDown.get() && isDown.compareAndSet(true, false)) {
+            System.getLogger("io.idempotent")
+                    .log(System.Logger.Level.INFO, "The database of " + datasource.place() + " responds again.");
+        }
+    }
+
+    private static String reason(SQLException error) {
+        if (error.getSQLState() == null) {
+            return ": the pool has no working connection";
+        }
+        return RedactedSqlError.redact(error) instanceof RedactedSqlError ? "" : ": " + error.getMessage();
     }
 }

@@ -214,7 +214,9 @@ final class JdbcSession implements Session, AutoCloseable {
             }
         }
         try (Undo timeout = dialect.setQueryTimeout(this, statement, sql)) {
-            return execution.apply(statement);
+            T result = execution.apply(statement);
+            database.responded();
+            return result;
         }
     }
 

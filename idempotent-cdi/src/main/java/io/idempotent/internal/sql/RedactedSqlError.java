@@ -11,7 +11,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 
 /**
  * Replaces a database error whose message could contain data. Databases and triggers quote the values of a row or a
@@ -57,18 +56,6 @@ public final class RedactedSqlError extends Exception {
     /** Logs a failure after removing any database message that could quote data. */
     public static void log(System.Logger.Level level, String message, Exception failure) {
         System.getLogger("io.idempotent").log(level, message, redact(failure));
-    }
-
-    /**
-     * Runs work, and replaces an exception whose database message could quote data with a {@code RedactedSqlError}. The
-     * caller can therefore log the exception safely.
-     */
-    public static <T> T redacting(Callable<T> step) throws Exception {
-        try {
-            return step.call();
-        } catch (Exception failure) {
-            throw redact(failure);
-        }
     }
 
     private static boolean canQuote(SQLException error) {

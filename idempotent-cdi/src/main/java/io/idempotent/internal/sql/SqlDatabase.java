@@ -457,6 +457,17 @@ public final class SqlDatabase implements Session.Runner {
         return failures.report(failure);
     }
 
+    /** Runs work of a background task, which may be the first to meet an outage. Its exception quotes no data. */
+    public <T> T inBackground(Callable<T> step) throws Exception {
+        try {
+            return step.call();
+        } catch (Exception failure) {
+            throw FailureLog.mainError(failure).filter(FailureLog::isOutage).isPresent()
+                    ? reported(failure)
+                    : RedactedSqlError.redact(failure);
+        }
+    }
+
     /**
      * Makes all statements leave out the columns that migrations add, if a statement has failed because one of those
      * columns is missing. That can happen if the datasource routes to several databases and there is no
@@ -521,6 +532,10 @@ public final class SqlDatabase implements Session.Runner {
 
     AwaitedKeys awaitedKeys() {
         return awaitedKeys;
+    }
+
+    void responded() {
+        failures.responded();
     }
 
     FailureLog failures() {

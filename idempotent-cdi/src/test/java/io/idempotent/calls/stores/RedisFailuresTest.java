@@ -2,12 +2,21 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.stores;
 
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
 import java.util.Map;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Qualifier;
+import jakarta.inject.Singleton;
 
+import io.idempotent.Durability;
+import io.idempotent.Idempotency;
+import io.idempotent.IdempotentOperation;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.calls.OnRedis;
 import io.idempotent.calls.Receipt;
@@ -15,11 +24,13 @@ import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OtherThread;
 import io.idempotent.testing.RedisProcess;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
@@ -226,6 +237,121 @@ class RedisFailuresTest {
             assertThat(client.getBucket("still").isExists()).isFalse();
         } finally {
             client.shutdown();
+        }
+    }
+
+    /** Connects at once, as the usual producer does, and so fails while Redis is down. */
+    private static RedissonClient connect() {
+        Config config = new Config();
+        config.useSingleServer()
+                .setAddress(ConfigProvider.getConfig().getValue("own.address", String.class))
+                .setConnectionMinimumIdleSize(1)
+                .setRetryAttempts(0)
+                .setTimeout(Math.toIntExact(PATIENCE.toMillis()));
+        return Redisson.create(config);
+    }
+
+    @Dependent
+    public static class ApplicationScopedClient {
+        @Produces
+        @ApplicationScoped
+        RedissonClient client() {
+            return connect();
+        }
+
+        void close(@Disposes RedissonClient client) {
+            client.shutdown();
+        }
+    }
+
+    @Dependent
+    public static class SingletonClient {
+        @Produces
+        @Singleton
+        RedissonClient client() {
+            return connect();
+        }
+
+        void close(@Disposes RedissonClient client) {
+            client.shutdown();
+        }
+    }
+
+    @Dependent
+    public static class DependentClient {
+        @Produces
+        @Dependent
+        RedissonClient client() {
+            return connect();
+        }
+
+        void close(@Disposes RedissonClient client) {
+            client.shutdown();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {ApplicationScopedClient.class, SingletonClient.class, DependentClient.class})
+    void clientThatCannotBeProducedYet_isAnOutage(Class<?> producer) throws Exception {
+        try (LogBook log = LogBook.open();
+                OnRedis on = OnRedis.start(
+                        Map.of("own.address", redis.address(), "idempotent.datasource", "default"), producer)) {
+            IdempotentOperation<String> count = on.application()
+                    .bean(Idempotency.class)
+                    .operation("count", String.class)
+                    .durability(Durability.VOLATILE)
+                    .build();
+            Receipt first = on.book(order);
+            assertThat(on.book(order)).isEqualTo(first);
+            assertThatThrownBy(() -> count.key(order).call(() -> "early"))
+                    .isInstanceOf(StoreUnavailableException.class);
+            assertThat(log.warnings()).anyMatch(line -> line.startsWith("IDEMPOTENT-431"));
+
+            redis.start();
+
+            Eventually.holds(PATIENCE, () -> on.books(OnRedis.anyOrder()) && !isEmpty());
+            assertThat(count.key(order).call(() -> "first")).isEqualTo("first");
+            assertThat(count.key(order).call(() -> "second")).isEqualTo("first");
+            assertThat(on.book(order)).isEqualTo(first);
+            assertThat(on.rows(order)).isOne();
+        }
+    }
+
+    @Qualifier
+    @Retention(RetentionPolicy.RUNTIME)
+    @interface Purpose {
+        String value();
+    }
+
+    @Dependent
+    public static class QualifiedClients {
+        @Produces
+        @Purpose("sessions")
+        RedissonClient sessions() {
+            throw new AssertionError("The library must not choose this client");
+        }
+
+        @Produces
+        @Purpose("cache")
+        RedissonClient cache() {
+            return sessions();
+        }
+    }
+
+    @Test
+    void severalClients_needADefaultOrAnAddress() throws Exception {
+        redis.start();
+        assertThatThrownBy(() -> OnRedis.start(Map.of("idempotent.datasource", "default"), QualifiedClients.class))
+                .hasMessageContaining("IDEMPOTENT-791");
+        try (OnRedis on = OnRedis.at(redis.address(), QualifiedClients.class)) {
+            assertThat(on.books(order)).isTrue();
+        }
+        try (OnRedis on =
+                OnRedis.start(Map.of("own.address", redis.address()), QualifiedClients.class, SingletonClient.class)) {
+            assertThat(on.books(order)).isTrue();
+            assertThat(on.rows(order))
+                    .as("rows of a replay from the same Redis")
+                    .isZero();
         }
     }
 }

@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.stores;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,13 +15,19 @@ import io.idempotent.calls.OnRedis;
 import io.idempotent.calls.Receipt;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
+import io.idempotent.testing.Loopback;
 import io.idempotent.testing.RedisProcess;
+import io.idempotent.testing.Watchdog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Redis in more than one process, described to the client by a file. */
 @Tag("slow")
@@ -206,6 +214,52 @@ class RedisTopologiesTest {
             }
             assertThat(on.rows(order)).isEqualTo(1);
             assertThat(replica.command("DBSIZE")).isNotEqualTo(primary.command("DBSIZE"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "false"})
+    void proxyWithoutScriptCommand_replaysFromEachServer(String sharesConnection, @TempDir Path directory)
+            throws Exception {
+        Path twemproxy = Path.of("/usr/sbin/nutcracker");
+        assumeTrue(Files.isExecutable(twemproxy), "Debian's nutcracker is not installed");
+        List<RedisProcess> servers = List.of(with(RedisProcess.started()), with(RedisProcess.started()));
+        int port = Loopback.freePort();
+        Path file = Files.writeString(directory.resolve("proxy.yml"), """
+            pool:
+              listen: 127.0.0.1:%d
+              redis: true
+              hash_tag: "{}"
+              servers:
+                - 127.0.0.1:%d:1
+                - 127.0.0.1:%d:1
+            """.formatted(
+                        port, servers.get(0).port(), servers.get(1).port()));
+        Process proxy = new ProcessBuilder(
+                        twemproxy.toString(),
+                        "--conf-file=" + file,
+                        "--stats-addr=" + Loopback.HOST,
+                        "--stats-port=" + Loopback.freePort())
+                .redirectError(directory.resolve("proxy.log").toFile())
+                .start();
+        Watchdog.over(proxy.toHandle());
+        try (OnRedis on = OnRedis.start(Map.of(
+                "idempotent.redis.address",
+                "redis://127.0.0.1:" + port,
+                "idempotent.redis.timeout",
+                "6s",
+                "idempotent.redis.shared-connection",
+                sharesConnection))) {
+            on.bookPatiently(OnRedis.anyOrder());
+            for (int i = 0; i < 60; i++) {
+                String order = OnRedis.anyOrder();
+                Receipt first = on.book(order);
+                assertThat(on.book(order)).isEqualTo(first);
+                assertThat(on.rows(order)).isOne();
+            }
+            assertThat(servers).noneMatch(server -> server.keys("*").isEmpty());
+        } finally {
+            proxy.destroyForcibly();
         }
     }
 }

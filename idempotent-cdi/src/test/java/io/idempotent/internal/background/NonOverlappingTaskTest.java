@@ -61,8 +61,7 @@ class NonOverlappingTaskTest {
 
             assertThat(log.warnings())
                     .containsExactly(
-                            "IDEMPOTENT-367 background work: A look did not finish; it continues later.",
-                            "IDEMPOTENT-367 background work: A look did not finish; it continues later.");
+                            "IDEMPOTENT-367 background work: A look did not finish (java.io.IOException: down); it continues later.");
         }
         assertThat(ran).hasValue(2);
     }

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.redisson.Redisson;
 import org.redisson.api.RFuture;
+import org.redisson.api.RedissonClient;
 import org.redisson.client.DefaultNettyHook;
 import org.redisson.client.RedisClientConfig;
 import org.redisson.config.BaseConfig;
@@ -232,7 +233,7 @@ class RedisBackendTest {
                         longDelays.release();
                         return Duration.ofMinutes(1);
                     });
-            try (RedisBackend backend = new RedisBackend(Redisson.create(config), true, settings)) {
+            try (RedisBackend backend = owning(Redisson.create(config), settings)) {
                 RedisStore store = backend.store();
                 Hold hold = free();
                 assertThat(store.acquire(Samples.reservation(hold))).isInstanceOf(Acquisition.Acquired.class);
@@ -276,7 +277,7 @@ class RedisBackendTest {
             Settings.Redis settings = Samples.settings(closing.address());
             Config config = RedisBackend.config(settings);
             config.useSingleServer().setTimeout(100).setRetryAttempts(0).setConnectionMinimumIdleSize(1);
-            try (RedisBackend backend = new RedisBackend(Redisson.create(config), true, settings)) {
+            try (RedisBackend backend = owning(Redisson.create(config), settings)) {
                 assertThatThrownBy(backend.probe()::ask).isInstanceOf(IllegalStateException.class);
                 assertThat(connections).as("the probe has eight keys").hasValueLessThan(8);
             }
@@ -305,7 +306,7 @@ class RedisBackendTest {
             Config config = RedisBackend.config(Samples.settings(redis.address(), BOUND));
             mapNames(config, "mapped:");
             try (RedisBackend mapping =
-                    new RedisBackend(Redisson.create(config), true, of(Optional.empty(), Optional.empty(), "idem:"))) {
+                    owning(Redisson.create(config), of(Optional.empty(), Optional.empty(), "idem:"))) {
                 for (int i = 0; i < 200; i++) {
                     assertThat(mapping.store().acquire(Samples.reservation(free())))
                             .isInstanceOf(Acquisition.Acquired.class);
@@ -342,7 +343,7 @@ class RedisBackendTest {
                 LogBook log = LogBook.open()) {
             Config config =
                     RedisBackend.config(Samples.settings(redis.address())).setNettyHook(new DefaultNettyHook() {});
-            try (RedisBackend backend = new RedisBackend(Redisson.create(config), true, settings)) {
+            try (RedisBackend backend = owning(Redisson.create(config), settings)) {
                 for (int i = 0; i < 50; i++) {
                     assertThat(acquire(backend.store())).isInstanceOf(Acquisition.Acquired.class);
                 }
@@ -381,5 +382,9 @@ class RedisBackendTest {
     void textOfTheSettings_namesNoPassword() {
         assertThat(Samples.settings("redis://user:secret@127.0.0.1:6379").toString())
                 .doesNotContain("secret");
+    }
+
+    private static RedisBackend owning(RedissonClient client, Settings.Redis settings) {
+        return new RedisBackend(() -> client, true, settings);
     }
 }

@@ -42,7 +42,7 @@ class RedisRenewalTest {
                         })
                         .toList(),
                 Scripts.load("test:"),
-                RedisRenewal.MAX_PER_SCRIPT,
+                () -> false,
                 Duration.ofSeconds(30));
     }
 

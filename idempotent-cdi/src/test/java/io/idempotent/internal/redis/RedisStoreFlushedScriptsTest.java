@@ -4,6 +4,7 @@ package io.idempotent.internal.redis;
 
 import java.util.List;
 
+import io.idempotent.internal.settings.Settings;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Hold;
@@ -16,6 +17,8 @@ import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.redisson.Redisson;
+import org.redisson.api.RedissonClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,10 +26,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class RedisStoreFlushedScriptsTest extends RedisStoreContract {
     private static final RedisProcess REDIS = RedisProcess.started();
-    private static final RedisBackend CLIENT = RedisBackend.built(Samples.settings(REDIS.address()));
+    private static final RedisBackend CLIENT = withScriptCache(Samples.settings(REDIS.address()));
 
     RedisStoreFlushedScriptsTest() {
         super(REDIS, new Flushing(CLIENT.store()));
+    }
+
+    /** An application's own client can have the cache, and then also misses scripts outside the shared connection. */
+    private static RedisBackend withScriptCache(Settings.Redis settings) {
+        RedissonClient client = Redisson.create(RedisBackend.config(settings).setUseScriptCache(true));
+        return new RedisBackend(() -> client, true, settings);
     }
 
     @AfterAll

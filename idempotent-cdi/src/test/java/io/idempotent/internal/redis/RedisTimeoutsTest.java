@@ -65,7 +65,7 @@ class RedisTimeoutsTest {
         RFuture<?> reply = fake(RFuture.class, Map.of("toCompletableFuture", new NoReply<>()));
         RScript scripts = fake(RScript.class, Map.of("evalAsync", reply));
         RedissonClient client = fake(RedissonClient.class, Map.of("getScript", scripts, "getConfig", new Config()));
-        return new RedisStore(client, Scripts.load(RedisStoreContract.PREFIX), timeout, Settings.Sharing.NEVER);
+        return new RedisStore(() -> client, Scripts.load(RedisStoreContract.PREFIX), timeout, Settings.Sharing.NEVER);
     }
 
     private static <T> T fake(Class<T> type, Map<String, Object> results) {

@@ -43,7 +43,9 @@ class DefaultsLevelTest {
         Files.walkFileTree(Release.project(), new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-                return Stream.of("target", ".git", "src-it/releases").anyMatch(folder::endsWith)
+                // The last one is the application without the library.
+                return Stream.of("target", ".git", "src-it/releases", "quarkus/existing")
+                                .anyMatch(folder::endsWith)
                         ? FileVisitResult.SKIP_SUBTREE
                         : FileVisitResult.CONTINUE;
             }

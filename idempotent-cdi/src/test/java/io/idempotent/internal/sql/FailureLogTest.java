@@ -6,6 +6,7 @@ import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 
@@ -118,6 +119,22 @@ class FailureLogTest extends Samples {
 
             assertThat(blind.renew(renewal)).containsExactly(Renewal.Answer.UNKNOWN);
             assertThat(log.warnings()).isEmpty();
+        }
+    }
+
+    @Test
+    void secondOutageWithinAMinute_isLoggedOnceItLasts() {
+        try (LogBook log = LogBook.open()) {
+            for (int i = 0; i < 3; i++) {
+                failures.responded();
+                failures.report(new SQLException("Connection refused", "08001"));
+            }
+            assertThat(log.warnings()).singleElement().asString().contains("Connection refused");
+
+            now.addAndGet(TimeUnit.SECONDS.toNanos(2));
+            failures.report(new SQLException("Connection refused", "08001"));
+
+            assertThat(log.warnings()).hasSize(2);
         }
     }
 }

@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.transactions;
 
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -11,8 +13,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.Interceptor;
+import jakarta.interceptor.InterceptorBinding;
+import jakarta.interceptor.InvocationContext;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
@@ -33,6 +40,7 @@ import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -60,7 +68,7 @@ public class NotDoneOverHttpTest {
         @POST
         @Path("status")
         @Transactional
-        @Idempotent(type = KeyType.HEADER)
+        @Idempotent(type = KeyType.OPTIONAL_HEADER)
         public Response status(@HeaderParam("Signature") String signature) {
             book(signature);
             return response(signature);
@@ -69,7 +77,7 @@ public class NotDoneOverHttpTest {
         @POST
         @Path("listed")
         @Transactional
-        @Idempotent(type = KeyType.HEADER, replayStatuses = 400)
+        @Idempotent(type = KeyType.OPTIONAL_HEADER, replayStatuses = 400)
         public Response listed(@HeaderParam("Signature") String signature) {
             book(signature);
             return response(signature);
@@ -78,7 +86,7 @@ public class NotDoneOverHttpTest {
         @POST
         @Path("word")
         @Transactional
-        @Idempotent(type = KeyType.HEADER)
+        @Idempotent(type = KeyType.OPTIONAL_HEADER)
         public String word(@HeaderParam("Signature") String signature) {
             book(signature);
             return (String) response(signature).getEntity();
@@ -87,10 +95,20 @@ public class NotDoneOverHttpTest {
         @POST
         @Path("stage")
         @Transactional
-        @Idempotent(type = KeyType.HEADER, recovery = Recovery.RETRY)
+        @Idempotent(type = KeyType.OPTIONAL_HEADER, recovery = Recovery.RETRY)
         public CompletionStage<Response> stage(@HeaderParam("Signature") String signature) {
             book(signature);
             return CompletableFuture.completedFuture(response(signature));
+        }
+
+        @POST
+        @Path("retried")
+        @Transactional
+        @RetriedWithNewSignature
+        @Idempotent(type = KeyType.OPTIONAL_HEADER)
+        public Response retried(@HeaderParam("Signature") String signature) {
+            book(signature);
+            return response(signature);
         }
 
         private Response response(String signature) {
@@ -137,10 +155,12 @@ public class NotDoneOverHttpTest {
     }
 
     private String deliver(String path, String signature) throws Exception {
-        HttpResponse<byte[]> response = server.send(server.request("not-done/" + path)
-                .header("Idempotency-Key", id)
-                .header("Signature", signature)
-                .POST(HttpRequest.BodyPublishers.noBody()));
+        return deliver(server.request("not-done/" + path).header("Idempotency-Key", id), signature);
+    }
+
+    private static String deliver(HttpRequest.Builder request, String signature) throws Exception {
+        HttpResponse<byte[]> response =
+                server.send(request.header("Signature", signature).POST(HttpRequest.BodyPublishers.noBody()));
         return response.statusCode() + " " + AbstractHttpTest.text(response);
     }
 
@@ -155,6 +175,34 @@ public class NotDoneOverHttpTest {
     void responseThatIsMarkedNotDone_isSent_butNotStored(String path, String response) throws Exception {
         assertThat(deliver(path, "old")).isEqualTo(response);
 
+        assertThat(deliver(server.request("not-done/" + path), "old"))
+                .as("without a key")
+                .isEqualTo(response);
         assertRedeliveryBooksOnce(path);
+        assertThat(deliver(server.request("not-done/" + path), "keyless")).isEqualTo("200 success");
+        assertThat(COMMITTED).containsExactly("new", "keyless");
+    }
+
+    @InterceptorBinding
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface RetriedWithNewSignature {}
+
+    @RetriedWithNewSignature
+    @Interceptor
+    @Priority(Interceptor.Priority.APPLICATION)
+    public static class Retrying {
+        @AroundInvoke
+        Object retry(InvocationContext invocation) throws Exception {
+            invocation.proceed();
+            invocation.setParameters(new Object[] {"new"});
+            return invocation.proceed();
+        }
+    }
+
+    @Test
+    void retryInTheSameTransaction_reportsNoSuccess() throws Exception {
+        assertThat(deliver("retried", "old")).startsWith("500");
+        assertThat(deliver(server.request("not-done/retried"), "old")).startsWith("503");
+        assertThat(COMMITTED).isEmpty();
     }
 }

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 
 import io.idempotent.internal.operation.Operation;
-import io.idempotent.internal.sql.RedactedSqlError;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.statement.Parameters;
@@ -104,7 +103,7 @@ public final class Purge {
 
         @Override
         public int nextBatch() throws Exception {
-            return RedactedSqlError.redacting(this::untilAFullPage);
+            return database.inBackground(this::untilAFullPage);
         }
 
         private int untilAFullPage() throws Exception {

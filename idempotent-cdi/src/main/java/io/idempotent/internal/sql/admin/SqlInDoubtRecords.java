@@ -21,7 +21,6 @@ import io.idempotent.internal.reconcile.ReconciliationDecision;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
-import io.idempotent.internal.sql.RedactedSqlError;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Row.FencingToken;
 import io.idempotent.internal.sql.Session.SqlFunction;
@@ -96,7 +95,7 @@ final class SqlInDoubtRecords implements InDoubtRecords {
     @Override
     public void endExpired(int batch, Consumer<InDoubtRecord> ended) throws Exception {
         List<Exception> failures = new ArrayList<>();
-        RedactedSqlError.redacting(() -> {
+        database.inBackground(() -> {
             KeysetPage<Optional<InDoubtRecord>> page = expired(KeysetPage.start(), batch);
             while (!page.rows().isEmpty()) {
                 end(contents(page), ended, failures);
@@ -156,7 +155,7 @@ final class SqlInDoubtRecords implements InDoubtRecords {
 
     @Override
     public List<InDoubt> operations() throws Exception {
-        return RedactedSqlError.redacting(() -> database.read(session -> session.find(
+        return database.inBackground(() -> database.read(session -> session.find(
                 AdminStatement.OPERATIONS_IN_DOUBT,
                 row -> new InDoubt(Row.string(row, "operation"), row.getLong("records"), instant(row, "oldest")),
                 Parameters.NONE)));
@@ -176,7 +175,7 @@ final class SqlInDoubtRecords implements InDoubtRecords {
 
     private KeysetPage<Optional<InDoubtRecord>> due(
             String operation, KeysetPage<Optional<InDoubtRecord>> after, int most) throws Exception {
-        return RedactedSqlError.redacting(() -> database.inNewTransaction(session -> after.next(
+        return database.inBackground(() -> database.inNewTransaction(session -> after.next(
                 session,
                 AdminStatement.DUE_FOR_RECONCILIATION,
                 "ask_at",
@@ -211,14 +210,14 @@ final class SqlInDoubtRecords implements InDoubtRecords {
 
     @Override
     public Optional<InDoubtRecord> claim(InDoubtRecord due, Duration timeout) throws Exception {
-        boolean claimed = RedactedSqlError.redacting(() -> database.unlessLocked(
+        boolean claimed = database.inBackground(() -> database.unlessLocked(
                 () -> changed(AdminStatement.CLAIM_FOR_RECONCILIATION, due, Parameters.of("delay", timeout))));
         return claimed ? Optional.of(due.askedOnceMore()) : Optional.empty();
     }
 
     @Override
     public boolean settle(InDoubtRecord claimed, ReconciliationDecision decision) throws Exception {
-        return RedactedSqlError.redacting(() -> settled(claimed, decision));
+        return database.inBackground(() -> settled(claimed, decision));
     }
 
     private boolean settled(InDoubtRecord claimed, ReconciliationDecision decision) throws Exception {

@@ -168,10 +168,7 @@ public final class SqlBackend {
                 warning -> findings.warn(database.datasource().concerning(warning));
         List<Problem> ofSchemas = new ArrayList<>();
         HomeSchema home = new HomeSchema(
-                database.dialect(),
-                settings.schemaName(),
-                server.bean(TenantResolver.class).isPresent(),
-                ofSchemas::add);
+                database.dialect(), settings.schemaName(), server.has(TenantResolver.class), ofSchemas::add);
         home.applyTo(database);
         List<String> problems = prepare(database, settings, warnings);
         if (problems.isEmpty()) {

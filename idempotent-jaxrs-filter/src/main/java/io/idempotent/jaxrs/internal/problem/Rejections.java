@@ -11,6 +11,7 @@ import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.core.Response;
 
 import io.idempotent.IdempotencyException;
+import io.idempotent.internal.bridge.BorrowedBean;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.jaxrs.Rejection;
 import io.idempotent.jaxrs.RejectionRenderer;
@@ -56,9 +57,9 @@ public final class Rejections {
         if (renderer.isAmbiguous()) {
             return unchanged(document, "there are several beans of this type; leave one", null);
         }
-        try {
+        try (BorrowedBean<RejectionRenderer> bean = BorrowedBean.of(renderer)) {
             Response.ResponseBuilder builder = Response.fromResponse(document);
-            renderer.get().render(rejection, builder);
+            bean.get().render(rejection, builder);
             Response own = builder.build();
             return own.getStatus() >= 400
                     ? own

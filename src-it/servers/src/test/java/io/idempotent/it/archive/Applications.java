@@ -100,7 +100,7 @@ public final class Applications {
         return Deployment.of(name, scenariosWar(Libraries.ownAndRedisson()).addClasses(classes), SCENARIOS_READY);
     }
 
-    private static String webXmlOfTheGuide() {
+    public static String webXmlOfTheGuide() {
         try {
             return Page.of("guide/redis.md").blocks("xml").stream()
                     .filter(block -> block.contains("<web-app"))

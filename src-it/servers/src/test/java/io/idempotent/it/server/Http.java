@@ -65,6 +65,13 @@ public final class Http {
                 .POST(BodyPublishers.fromPublisher(late, body.length)));
     }
 
+    public HttpResponse<byte[]> json(String method, String path, String body) {
+        return send(request(path)
+                .header("Content-Type", "application/json")
+                .header("Accept", "application/json, text/plain")
+                .method(method, BodyPublishers.ofString(body)));
+    }
+
     /** Without login. */
     public HttpResponse<byte[]> strange(String path, String key, String body) {
         return send(keyedRequest(path, key, body).header("X-Stranger", "1"));

@@ -145,7 +145,7 @@ public abstract class ServerProcess implements ServerUnderTest {
 
     @Override
     public URI address(Deployment deployment) {
-        String root = deployment.name().isEmpty() ? "" : deployment.name() + "/";
+        String root = deployment.name().isEmpty() || deployment.name().equals("ROOT") ? "" : deployment.name() + "/";
         return URI.create("http://" + Loopback.HOST + ":" + port + "/" + root);
     }
 

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.existing;
+
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.Http;
+import io.idempotent.it.server.ServerProcess;
+import io.idempotent.testing.archive.Libraries;
+import org.assertj.core.api.SoftAssertions;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Checks that each JAX-RS application replays with its own providers, wherever it is deployed. */
+final class OwnProviders {
+    private final Deployment twoApplications = war("two", "/two", TwoApplications.class);
+    final List<Deployment> wars = List.of(
+            war("ROOT", "/", OneApplication.class), war("shop", "/shop", OneApplication.class), twoApplications);
+
+    private static Deployment war(String name, String contextRoot, Class<?> application) {
+        String webXml = """
+        <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
+          <default-context-path>%s</default-context-path>
+        </web-app>""".formatted(contextRoot);
+        return Deployment.of(
+                name,
+                ExistingApplicationIT.war(name, Libraries.own())
+                        .addClasses(Cards.class, application)
+                        .setWebXML(new StringAsset(webXml)),
+                "api/cards");
+    }
+
+    void assertOn(ServerProcess server) {
+        SoftAssertions softly = new SoftAssertions();
+        for (Deployment war : wars) {
+            Http http = new Http(server.address(war));
+            String payment = "cards/" + UUID.randomUUID();
+            softly.assertThat(retryAfterCrash(http, "cards")).as(war.name()).isEqualTo("{\"card_number\":\"***\"}");
+            softly.assertThat(Http.text(http.call(payment, Map.of("X-User", "admin"))))
+                    .as(war.name())
+                    .isEqualTo("secret");
+            softly.assertThat(Http.text(http.call(payment, Map.of("X-User", "bob"))))
+                    .as(war.name())
+                    .contains("\""
+                            + http.address("idempotent/problems/answer-gone").getPath());
+        }
+        Http http = new Http(server.address(twoApplications));
+        softly.assertThat(retryAfterCrash(http, "../internal/cards"))
+                .isEqualTo("{\"cardNumber\":{\"digits\":\"secret\"}}");
+        softly.assertThat(Http.text(http.call("../internal/cards", Map.of("X-User", "bob"))))
+                .contains("\"/two/internal/idempotent/problems/key-missing");
+        softly.assertAll();
+    }
+
+    private static String retryAfterCrash(Http http, String path) {
+        String key = UUID.randomUUID().toString();
+        http.call(path, Map.of("X-User", "ann", "Idempotency-Key", key, "X-Crash", "1"));
+        HttpResponse<byte[]> retry = http.call(path, Map.of("X-User", "ann", "Idempotency-Key", key));
+        assertThat(retry.headers().firstValue("Idempotent-Replayed"))
+                .as(Http.text(retry))
+                .hasValue("true");
+        return Http.text(retry);
+    }
+}
