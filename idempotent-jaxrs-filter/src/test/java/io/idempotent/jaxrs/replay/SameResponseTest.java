@@ -158,7 +158,7 @@ class SameResponseTest extends AbstractHttpTest {
     /** As a duplicate finds it that has waited for the method, and comes before the layers have seen the first response. */
     @ParameterizedTest
     @ValueSource(strings = {"object", "generic", "headers"})
-    @ServerSettings(ServerSettings.DECLARED_PROVIDERS)
+    @ServerSettings(ServerSettings.LEVEL_1_0)
     void responseThatWasNotSentYet_getsTheLayersOfItsType(String path) throws Exception {
         String shown = text(sent("POST", "results/" + path, "shown", "items"));
         send(post(
