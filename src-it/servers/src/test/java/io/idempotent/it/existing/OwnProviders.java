@@ -12,6 +12,7 @@ import io.idempotent.it.server.Http;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.testing.archive.Libraries;
 import org.assertj.core.api.SoftAssertions;
+import org.jboss.shrinkwrap.api.asset.EmptyAsset;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,6 +32,7 @@ final class OwnProviders {
                 name,
                 ExistingApplicationIT.war(name, Libraries.own())
                         .addClasses(Cards.class, application)
+                        .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml")
                         .setWebXML(new StringAsset(webXml)),
                 "api/cards");
     }
@@ -39,6 +41,8 @@ final class OwnProviders {
         SoftAssertions softly = new SoftAssertions();
         for (Deployment war : wars) {
             Http http = new Http(server.address(war));
+            // Payara serves this path with a JAX-RS application of its own, inside the WAR at the context root.
+            http.json("GET", "/openapi", "");
             String payment = "cards/" + UUID.randomUUID();
             softly.assertThat(retryAfterCrash(http, "cards")).as(war.name()).isEqualTo("{\"card_number\":\"***\"}");
             softly.assertThat(Http.text(http.call(payment, Map.of("X-User", "admin"))))
