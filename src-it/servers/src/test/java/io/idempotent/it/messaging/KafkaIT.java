@@ -55,8 +55,9 @@ class KafkaIT {
 
         // A rebalance takes the partition from a node that is still booking. It goes to the member whose name sorts
         // first.
-        broker.send(TOPIC, held);
         QuarkusServer first = node("b", "shop");
+        // An earlier record could reach the consumer before its node has created the tables.
+        broker.send(TOPIC, held);
         http(first).awaitGate("HELD-1");
         QuarkusServer second = node("a", "shop");
         assertThat(Eventually.becomesTrue(LIMIT, () -> !outcomes(second).isEmpty()))
