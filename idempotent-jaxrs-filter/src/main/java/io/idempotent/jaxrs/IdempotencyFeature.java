@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs;
 
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -48,7 +47,6 @@ public class IdempotencyFeature implements DynamicFeature {
     @Context
     volatile @Nullable Configuration configuration;
 
-    private volatile @Nullable Classifier classifier;
     private final AtomicBoolean hasCheckedMapper = new AtomicBoolean();
     private final AtomicBoolean hasCheckedJson = new AtomicBoolean();
 
@@ -100,8 +98,8 @@ public class IdempotencyFeature implements DynamicFeature {
     }
 
     private ResponsePipeline registeredPipeline(Resource resource, FeatureContext context) {
-        Classifier shared = Objects.requireNonNullElseGet(classifier, () -> new Classifier(bridge()));
-        classifier = shared;
+        // Some runtimes create a feature for each resource method, but a provider is analyzed and reported only once.
+        Classifier shared = bridge().shared(Classifier.class, () -> new Classifier(bridge()));
         ResponsePipeline pipeline = new ResponsePipeline(
                 resource, bridge(), shared, Resteasy.providers(context, providers), context.getConfiguration());
         pipeline.register(context, configuration);

@@ -3,6 +3,7 @@
 package io.idempotent.internal.bridge;
 
 import java.lang.reflect.Method;
+import java.util.function.Supplier;
 
 import io.idempotent.internal.settings.Message;
 import io.idempotent.spi.Attempts;
@@ -33,4 +34,7 @@ public interface Bridge extends Attempts {
 
     /** Returns whether the application has configured Redis, or has a client bean. This does not start the library. */
     boolean usesRedisson();
+
+    /** Returns the deployment's one instance of a class of the HTTP jar, which the first call creates. */
+    <T> T shared(Class<T> type, Supplier<T> factory);
 }

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -58,6 +59,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class HttpBridge implements Bridge {
     private final IdempotencyRuntime runtime;
+    private final Map<Class<?>, Object> shared = new ConcurrentHashMap<>();
     private final RequestState state;
     private final Queue<Runnable> postponedChecks = new ConcurrentLinkedQueue<>();
     private volatile boolean hasStarted;
@@ -176,6 +178,11 @@ public class HttpBridge implements Bridge {
     @Override
     public boolean recognizesRetries() {
         return runtime.settings().replays().recognizesRetries();
+    }
+
+    @Override
+    public <T> T shared(Class<T> type, Supplier<T> factory) {
+        return type.cast(shared.computeIfAbsent(type, absent -> factory.get()));
     }
 
     @Override
