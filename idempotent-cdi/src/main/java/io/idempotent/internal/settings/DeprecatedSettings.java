@@ -15,6 +15,7 @@ import java.util.function.Function;
  * configured value still overrides the constant. An invalid value only causes a warning: the second release ignored
  * these settings, so an application with such a value could be deployed, and must remain deployable.
  *
+ * @param statementTimeout not deprecated, but read here because an invalid value must remain deployable, too
  * @param warnings one warning for each configured value that is ignored, with the reason
  */
 public record DeprecatedSettings(

@@ -22,6 +22,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** The settings that the first release had and the second one ignored. */
 class DeprecatedSettingsTest {
+    /** An ordinary setting that is read with the deprecated ones, because an invalid value must still deploy. */
+    static final String STATEMENT_TIMEOUT = "idempotent.sql.statement-timeout";
 
     static Set<String> namesRead() {
         Set<String> names = new HashSet<>();
@@ -29,6 +31,7 @@ class DeprecatedSettingsTest {
             names.add(name);
             return Optional.empty();
         });
+        names.remove(STATEMENT_TIMEOUT);
         return names;
     }
 
@@ -52,7 +55,7 @@ class DeprecatedSettingsTest {
                         .results()
                         .map(MatchResult::group))
                 .containsAll(namesRead());
-        assertThat(namesRead()).hasSize(19);
+        assertThat(namesRead()).hasSize(18);
     }
 
     @Test

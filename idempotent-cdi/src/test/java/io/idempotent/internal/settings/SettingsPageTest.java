@@ -134,6 +134,8 @@ class SettingsPageTest {
                         Map.Entry::getKey,
                         setting -> setting.getValue().byDefault().replaceAll(",.*", "")));
         assertThat(documented).hasSize(SETTINGS.size() - 11);
+        // The store applies this default, so the settings do not have it.
+        assertThat(documented.remove(DeprecatedSettingsTest.STATEMENT_TIMEOUT)).isEqualTo("5s");
         documented.forEach(
                 (name, value) -> assertThat(read(Map.of(name, value))).as(name).isEqualTo(defaults));
     }
@@ -200,10 +202,11 @@ class SettingsPageTest {
             }
         });
         assertThat(told.keySet())
-                .as("all but those that may be any text")
+                .as("all but those that may be any text, or only warn")
                 .containsExactlyInAnyOrderElementsOf(Stream.of(SETTINGS.keySet())
                         .flatMap(Set::stream)
                         .filter(name -> !Set.of(
+                                        DeprecatedSettingsTest.STATEMENT_TIMEOUT,
                                         "idempotent.datasource",
                                         "idempotent.redis.address",
                                         "idempotent.redis.config-file",
