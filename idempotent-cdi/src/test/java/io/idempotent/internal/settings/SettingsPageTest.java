@@ -42,6 +42,7 @@ class SettingsPageTest {
     static void read() throws IOException {
         List<String> lines = new ArrayList<>(Files.readAllLines(Path.of("..", "docs", "settings.md")));
         lines.addAll(Files.readAllLines(Path.of("..", "docs", "compatibility.md")));
+        String level = "";
         for (String line : lines) {
             if (line.equals("## Deprecated settings")) {
                 break;
@@ -49,7 +50,11 @@ class SettingsPageTest {
             List<String> cells = Arrays.stream(line.split("\\|", -1))
                     .map(cell -> cell.strip().replace("`", ""))
                     .toList();
-            if (line.startsWith("| `idempotent.")) {
+            if (line.startsWith("### Level ")) {
+                level = line.substring("### Level ".length());
+            } else if (line.startsWith("| `idempotent.") && !level.isEmpty()) {
+                SETTINGS.put(cells.get(1), new Row("false, or true with defaults " + level, "boolean", cells.get(2)));
+            } else if (line.startsWith("| `idempotent.")) {
                 SETTINGS.put(cells.get(1), new Row(cells.get(2), cells.get(3), cells.get(4)));
             } else if (line.startsWith("| `")) {
                 MEMBERS.put(cells.get(1), cells.get(2));
