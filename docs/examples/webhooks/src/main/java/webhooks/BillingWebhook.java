@@ -9,6 +9,9 @@ import java.nio.charset.StandardCharsets;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.json.JsonObject;
+import jakarta.json.bind.Jsonb;
+import jakarta.json.bind.JsonbBuilder;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.HeaderParam;
@@ -31,7 +34,7 @@ import io.idempotent.Idempotent;
 public class BillingWebhook {
     public record Invoice(String number, BigDecimal amount) {}
 
-    public record Event(String type, Invoice data) {}
+    private static final Jsonb JSON = JsonbBuilder.create();
 
     @Inject
     Ledger ledger;
@@ -41,9 +44,11 @@ public class BillingWebhook {
     @Consumes("application/json")
     @Transactional
     @Idempotent(name = "billing-event", key = "#{id}", anonymous = AnonymousAccess.ALLOW, retention = "P35D")
-    public Response receive(@HeaderParam("webhook-id") String id, Event event) {
-        if (event.type().equals("invoice.paid")) {
-            ledger.add(event.data().number(), event.data().amount());
+    public Response receive(@HeaderParam("webhook-id") String id, JsonObject event) {
+        // Each type of event has other data, so only this type is read as an invoice.
+        if (event.getString("type").equals("invoice.paid")) {
+            Invoice invoice = JSON.fromJson(event.getJsonObject("data").toString(), Invoice.class);
+            ledger.add(invoice.number(), invoice.amount());
         }
         return Response.noContent().build();
     }

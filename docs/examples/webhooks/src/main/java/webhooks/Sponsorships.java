@@ -3,7 +3,6 @@
 package webhooks;
 
 import java.io.StringReader;
-import java.math.BigDecimal;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -17,7 +16,7 @@ import io.idempotent.Idempotent;
 @ApplicationScoped
 public class Sponsorships {
     @Inject
-    Ledger ledger;
+    SponsorPayments payments;
 
     @Transactional
     @Idempotent(name = "github-work", key = "#{deliveryId}", retention = "P35D")
@@ -26,7 +25,8 @@ public class Sponsorships {
         if (event.containsKey("sponsorship") && event.getString("action").equals("created")) {
             JsonObject sponsorship = event.getJsonObject("sponsorship");
             int cents = sponsorship.getJsonObject("tier").getInt("monthly_price_in_cents");
-            ledger.add(sponsorship.getString("node_id"), BigDecimal.valueOf(cents, 2));
+            String withoutHook = deliveryId.substring(deliveryId.indexOf('/') + 1);
+            payments.book(withoutHook, sponsorship.getString("node_id"), cents);
         }
     }
 }

@@ -127,7 +127,13 @@ final class Senders {
                 "ledger",
                 "204 ",
                 true,
-                List.of(standard("msg_0", body.replace("paid", "created"), now)),
+                List.of(
+                        standard("msg_0", body.replace("paid", "created"), now),
+                        standard(
+                                "msg_object",
+                                "{\"type\": \"plan.changed\", \"data\": {\"amount\": {\"old\": 5}}}",
+                                now),
+                        standard("msg_array", "{\"type\": \"plans.deleted\", \"data\": [1, 2]}", now)),
                 standard("msg_1", body, now - 1),
                 standard("msg_1", body, now),
                 List.of(),
@@ -171,6 +177,7 @@ final class Senders {
                 signed,
                 signed,
                 List.of(
+                        signed.copy().setHeader("X-GitHub-Hook-ID", "2"),
                         gitHub("d-3", body.replace("created", "pending_cancellation")),
                         gitHub("d-4", body.replace("created", "cancelled"))),
                 List.of(

@@ -188,6 +188,15 @@ class WebhooksIT {
     }
 
     @Test
+    void twoEventsWithEqualBodies_areBothBooked() throws Exception {
+        for (String delivery : List.of("d-first", "d-second")) {
+            assertThat(status(sponsorship("S-equal").setHeader("X-GitHub-Delivery", delivery)))
+                    .isEqualTo(202);
+        }
+        assertThat(booked("S-equal")).isEqualTo(2);
+    }
+
+    @Test
     void failedWork_isRetriedWithoutARedelivery() throws Exception {
         try (var outage = reject("ledger", "TRUE")) {
             assertThat(status(sponsorship("S-retried"))).isEqualTo(202);
