@@ -3,6 +3,7 @@
 package webhooks;
 
 import java.math.BigDecimal;
+import java.util.UUID;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -35,6 +36,6 @@ public class OrderResource {
         ledger.add(order.number(), order.amount());
         JsonObject message =
                 Json.createObjectBuilder().add("placed", order.number()).build();
-        tasks.add(TaskQueue.OUTBOX, "placed-" + order.number(), message.toString());
+        tasks.add(TaskQueue.OUTBOX, UUID.randomUUID().toString(), message.toString());
     }
 }

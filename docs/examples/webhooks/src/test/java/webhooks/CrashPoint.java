@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package webhooks;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -33,7 +34,11 @@ public class CrashPoint implements Trigger {
     @Override
     public void fire(Connection connection, Object[] oldRow, Object[] newRow) throws SQLException {
         var killed = new CompletableFuture<Void>();
-        if (Arrays.toString(newRow == null ? oldRow : newRow).contains(id) && REACHED.putIfAbsent(id, killed) == null) {
+        boolean matches = Arrays.stream(newRow == null ? oldRow : newRow)
+                .map(value ->
+                        value instanceof byte[] data ? new String(data, StandardCharsets.UTF_8) : String.valueOf(value))
+                .anyMatch(value -> value.contains(id));
+        if (matches && REACHED.putIfAbsent(id, killed) == null) {
             killed.join();
             throw new SQLException("The node is dead");
         }

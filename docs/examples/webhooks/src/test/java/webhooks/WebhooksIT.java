@@ -161,7 +161,7 @@ class WebhooksIT {
         }
         assertThat(orders).map(WebhooksIT::rows).containsExactly(1, 1, 0);
         assertThat(database.count("scheduled_tasks")).isEqualTo(2);
-        assertThat(subscriber.messages()).containsExactly(message("O-sent"));
+        assertThat(subscriber.messages()).map(Subscriber.Message::json).containsExactly(message("O-sent"));
 
         server.start();
         for (String order : orders) {
@@ -172,8 +172,22 @@ class WebhooksIT {
 
         assertThat(orders).map(WebhooksIT::booked).containsExactly(1, 1, 1);
         assertThat(subscriber.messages())
+                .map(Subscriber.Message::json)
                 .containsExactlyInAnyOrder(
                         message("O-sent"), message("O-sent"), message("O-committed"), message("O-uncommitted"));
+        assertThat(subscriber.messages().stream().distinct()).hasSameSizeAs(orders);
+
+        // A header would trim the first number to an earlier one, and cannot hold the second.
+        for (String order : List.of("O-sent ", "O-订单")) {
+            assertThat(status(order(order))).isEqualTo(204);
+            await().untilAsserted(() -> assertThat(subscriber.messages())
+                    .map(Subscriber.Message::json)
+                    .contains(message(order)));
+            assertThat(subscriber.messages().stream().distinct())
+                    .map(Subscriber.Message::id)
+                    .doesNotHaveDuplicates();
+        }
+        await().until(() -> database.count("scheduled_tasks") == 0);
     }
 
     @Test
@@ -233,8 +247,8 @@ class WebhooksIT {
         return server.post("orders", "application/json", "{\"number\": \"" + number + "\", \"amount\": 5}");
     }
 
-    private static Subscriber.Message message(String order) {
-        return new Subscriber.Message("placed-" + order, "{\"placed\":\"" + order + "\"}");
+    private static String message(String order) {
+        return "{\"placed\":\"" + order + "\"}";
     }
 
     /** Makes writes of some rows fail, until it is closed. */

@@ -25,12 +25,14 @@ import jakarta.transaction.Transactional.TxType;
 
 import io.idempotent.Durability;
 import io.idempotent.Idempotency;
+import io.idempotent.IdempotencyContext;
 import io.idempotent.IdempotencyDatasource;
 import io.idempotent.IdempotencyException;
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
 import io.idempotent.IdempotentOperation;
+import io.idempotent.KeyReusedException;
 import io.idempotent.PeriodicJob;
 import io.idempotent.Reconciles;
 import io.idempotent.Recovery;
@@ -112,6 +114,12 @@ class SeveralDatasourcesTest {
         @IdempotencyDatasource("loans")
         public void order(String id) {
             throw new IllegalStateException("The supplier does not reply");
+        }
+
+        @Transactional(TxType.REQUIRES_NEW)
+        @Idempotent(name = "reserve", key = "#{key}", payload = "#{isbn}")
+        public String reserve(String key, String isbn) {
+            return books.write(isbn);
         }
 
         @Transactional(TxType.NOT_SUPPORTED)
@@ -247,6 +255,30 @@ class SeveralDatasourcesTest {
     }
 
     @Test
+    void innerCallUnderAChildKey_writesOncePerOuterCall() throws Exception {
+        IdempotencyContext context = application.bean(IdempotencyContext.class);
+        Callable<String> inner = () -> desk.reserve(context.childKey("books"), id);
+
+        assertThatThrownBy(() -> desk.lend(id, () -> {
+                    inner.call();
+                    throw new IllegalStateException("The loan fails");
+                }))
+                .hasMessage("The loan fails");
+        desk.lend(id, inner);
+        assertThat(books.entries(id)).isOne();
+
+        desk.lend("another " + id, inner);
+        assertThat(books.entries(id)).isEqualTo(2);
+    }
+
+    @Test
+    void reusedKey_isRejectedByItsPayload() {
+        desk.reserve(id, id);
+
+        assertThatThrownBy(() -> desk.reserve(id, "another book")).isInstanceOf(KeyReusedException.class);
+    }
+
+    @Test
     void secondDatasource_isExplained_whicheverConnectionCameFirst() {
         Map<String, Callable<String>> calls = Map.of(
                 "operation 'claim'", () -> desk.claim(id, () -> books.write(id)),
@@ -356,7 +388,7 @@ class SeveralDatasourcesTest {
                         line -> !line.startsWith("FINE") && !line.contains("idempotent.defaults=1.3 is recommended"))
                 .singleElement()
                 .asString()
-                .containsSubsequence("started with 6 operations", " at books; ", " at lending; ", " at loans");
+                .containsSubsequence("started with 7 operations", " at books; ", " at lending; ", " at loans");
         Monitoring monitoring = application.bean(Monitoring.class);
         assertThat(monitoring.stores().keySet())
                 .containsExactly("database", "database:books", "database:lending", "database:loans");

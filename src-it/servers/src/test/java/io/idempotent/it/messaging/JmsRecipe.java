@@ -20,7 +20,7 @@ import io.idempotent.testing.Page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Runs the JMS listener of the manual on WildFly, with the broker's defaults, through an outage of the database. */
+/** Runs the JMS listener of the manual on WildFly, with the page's redelivery delay, through an outage of the database. */
 public final class JmsRecipe {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int TRANSFERS = 3;
@@ -82,9 +82,11 @@ public final class JmsRecipe {
             awaitAtLeast(http, "booked", TRANSFERS + 1);
             assertThat(count(http, "dead")).isZero();
 
-            // A reused number still ends in the dead letter queue.
+            // A reused number still ends in the dead letter queue, but only after delayed redeliveries.
+            long sent = System.nanoTime();
             http.call("transfers/T-1/6");
             awaitAtLeast(http, "dead", 1);
+            assertThat(Duration.ofNanos(System.nanoTime() - sent)).isGreaterThan(Duration.ofSeconds(deliveryLimit - 1));
             assertThat(count(http, "booked")).isEqualTo(TRANSFERS + 1);
             server.undeploy(war);
         } finally {

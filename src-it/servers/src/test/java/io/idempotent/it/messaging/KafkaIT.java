@@ -76,8 +76,8 @@ class KafkaIT {
         assertThat(outcomes(first)).containsExactly("EXECUTED");
         assertThat(outcomes(second)).containsOnly("IN_PROGRESS", "REPLAYED").endsWith("REPLAYED");
 
-        // A producer's retry, a reused number, a failure that passes, and that record sent again.
-        broker.send(TOPIC, held, changed, failing, failing);
+        // A producer's retry in another form, a reused number, a failure that passes, and that record sent again.
+        broker.send(TOPIC, "{\"amount\": 5.00, \"number\": \"HELD-1\"}", changed, failing, failing);
         awaitCommitted("shop", 5);
         assertThat(outcomes(second)).endsWith("REPLAYED", "KEY_REUSED", "KEY_REUSED", "FREED", "EXECUTED", "REPLAYED");
         assertThat(broker.read(FAILED)).containsExactly(changed);

@@ -7,10 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import io.idempotent.it.ServerJvm;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Loopback;
+import io.idempotent.testing.Page;
 
 /** WildFly's full profile, with a base directory of its own. */
 public final class WildFlyServer extends DroppingServer {
@@ -96,6 +100,7 @@ public final class WildFlyServer extends DroppingServer {
         for (Pool pool : ownPools()) {
             replace(configuration, "<drivers>", definition(pool) + "<drivers>");
         }
+        replace(configuration, "<address-setting ", documentedRedelivery() + "<address-setting ");
         replace(configuration, "port=\"3528\"", "port=\"" + Loopback.freePort() + '"');
         replace(configuration, "scan-interval=\"5000\"", "scan-interval=\"500\"");
         replace(
@@ -106,6 +111,17 @@ public final class WildFlyServer extends DroppingServer {
                 configuration,
                 "</profile>",
                 "<subsystem xmlns=\"urn:wildfly:microprofile-openapi-smallrye:1.0\"/></profile>");
+    }
+
+    /** Gives the queue of the manual's listener the attributes that its page names. */
+    private static String documentedRedelivery() throws IOException {
+        String attributes = Pattern.compile("[a-z-]+-delay=\"\\d+\"")
+                .matcher(Page.source("docs/how-to/message-consumer.md"))
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.joining(" "));
+        return "<address-setting name=\"jms.queue.transfers\" dead-letter-address=\"jms.queue.DLQ\" " + attributes
+                + "/>";
     }
 
     private static void replace(Path configuration, String old, String replacement) throws IOException {
