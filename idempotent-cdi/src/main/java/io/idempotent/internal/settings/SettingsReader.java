@@ -159,7 +159,9 @@ public final class SettingsReader {
     }
 
     private String level() {
-        return choice(SaferDefault.LEVEL_SETTING, SaferDefault.LEVELS);
+        // Release 1.4 adds no level, so its version selects the same defaults as 1.3.
+        boolean isVersion = text(SaferDefault.LEVEL_SETTING).orElse("").matches("1\\.4(\\.\\d+)?");
+        return isVersion ? "1.3" : choice(SaferDefault.LEVEL_SETTING, SaferDefault.LEVELS);
     }
 
     static Set<Findings.Suppression> suppressedChecks() {

@@ -11,6 +11,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.testing.Application;
@@ -18,6 +20,8 @@ import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Release;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,6 +33,12 @@ class DefaultsLevelTest {
         assertThat(SaferDefault.LEVELS).endsWith(DefaultsLevel.NEWEST);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1.4, 1.3", "1.4.0, 1.3", "1.3, 1.3", "1.2, 1.2", ", 1.0"})
+    void versionWithoutALevel_selectsTheNewestLevel(String written, String level) {
+        assertThat(SettingsReader.level(name -> Optional.ofNullable(written))).isEqualTo(level);
+    }
+
     @Test
     void sharedFixture_hasThatLevel() {
         try (Application application = Application.start(Map.of("idempotent.store", "memory"))) {
@@ -38,7 +48,7 @@ class DefaultsLevelTest {
     }
 
     @Test
-    void everyApplication_hasThatLevel() throws IOException {
+    void everyApplication_hasThatLevel_andNoJarSetsOne() throws IOException {
         List<Path> settings = new ArrayList<>();
         Files.walkFileTree(Release.project(), new SimpleFileVisitor<>() {
             @Override
@@ -59,7 +69,16 @@ class DefaultsLevelTest {
             }
         });
 
-        assertThat(settings).isNotEmpty().allSatisfy(DefaultsLevelTest::assertSetsTheNewestLevel);
+        Map<Boolean, List<Path>> isInAJar = settings.stream()
+                .collect(Collectors.partitioningBy(
+                        file -> Release.project().relativize(file).toString().matches("idempotent-.*src.main.*")));
+
+        assertThat(isInAJar.get(false)).isNotEmpty().allSatisfy(DefaultsLevelTest::assertSetsTheNewestLevel);
+        assertThat(isInAJar.get(true))
+                .as("A setting in a jar would change the default of every application")
+                .isNotEmpty()
+                .allSatisfy(
+                        file -> assertThat(Files.readAllLines(file)).noneMatch(line -> line.startsWith("idempotent.")));
     }
 
     private static void assertSetsTheNewestLevel(Path file) throws IOException {
