@@ -36,11 +36,11 @@ final class LateCommit {
     }
 
     private void restartRetention(RecordWatch records) {
+        long now = System.nanoTime();
         if (hasPassed(attempt.call().retention().dividedBy(TOLERATED_FRACTION))) {
-            writtenAt.set(System.nanoTime());
             attempt.completion()
-                    .ifPresent(written ->
-                            CommitPoint.requireApplied(attempt, records.restartRetention(attempt.hold(), written)));
+                    .filter(written -> records.restartRetention(attempt.hold(), written))
+                    .ifPresent(restarted -> writtenAt.set(now));
         }
     }
 

@@ -50,11 +50,7 @@ public record RunningContext(Supplier<Optional<Attempt>> attempt, Supplier<Optio
 
     @Override
     public void markNotDone() {
-        keylessNotDone
-                .get()
-                .filter(any -> !isActive())
-                .orElseGet(() -> present()::markNotDone)
-                .run();
+        keylessNotDone.get().orElseGet(() -> present()::markNotDone).run();
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.idempotent.IdempotencyException;
+import io.idempotent.internal.attempt.Attempt;
 import io.idempotent.internal.attempt.EventPublisher;
 import io.idempotent.internal.attempt.MethodRuns;
 import io.idempotent.internal.attempt.OutcomeRecorder;
@@ -33,17 +34,22 @@ public final class HttpDriver {
     private final Gate gate;
     private final OutcomeRecorder recorder;
     private final EventPublisher events;
+    private final AttemptStack stack;
     private final SyncDriver sync;
     private final AsyncDriver async;
 
     @SuppressWarnings("ThreadLocalUsage") // Each application has its own calls.
-    private final ThreadLocal<@Nullable KeylessRollback> keylessMethod = new ThreadLocal<>();
+    private final ThreadLocal<@Nullable KeylessMethod> keylessMethod = new ThreadLocal<>();
+
+    /** A running call without a key, and the attempt whose method has made that call. */
+    private record KeylessMethod(KeylessRollback call, Optional<Attempt> enclosing) {}
 
     HttpDriver(DriverContext context, SyncDriver sync, AsyncDriver async) {
         this.transactions = context.transactions();
         this.gate = context.gate();
         this.recorder = context.recorder();
         this.events = context.events();
+        this.stack = context.stack();
         this.sync = sync;
         this.async = async;
     }
@@ -149,8 +155,8 @@ public final class HttpDriver {
     /** Runs the method of a call without a key, so that {@link #keylessNotDone} finds that call. */
     public @Nullable Object atKeylessMethod(KeylessRollback call, Callable<? extends @Nullable Object> method)
             throws Exception {
-        KeylessRollback around = keylessMethod.get();
-        keylessMethod.set(call);
+        KeylessMethod around = keylessMethod.get();
+        keylessMethod.set(new KeylessMethod(call, stack.innermost()));
         call.methodStarts();
         try {
             return method.call();
@@ -159,9 +165,11 @@ public final class HttpDriver {
         }
     }
 
-    /** Returns what {@code markNotDone()} does for the call without a key that runs on this thread. */
+    /** Returns what {@code markNotDone()} does if the innermost call on this thread has no key. */
     public Optional<Runnable> keylessNotDone() {
-        return Optional.ofNullable(keylessMethod.get()).map(call -> call::markNotDone);
+        return Optional.ofNullable(keylessMethod.get())
+                .filter(method -> method.enclosing().equals(stack.innermost()))
+                .map(method -> method.call()::markNotDone);
     }
 
     /** Runs the resource method under the attempt that the request filter has begun. */

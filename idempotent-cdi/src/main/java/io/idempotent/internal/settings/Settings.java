@@ -37,6 +37,7 @@ import io.idempotent.spi.HttpSettings;
  *     caller is in a transaction
  * @param reservesInAutoCommit whether a key is reserved in auto-commit mode instead of {@code REQUIRES_NEW}, if the
  *     database allows that
+ * @param groupsReservations whether calls that reserve at the same time may share a transaction
  * @param defersBatchCompletion whether the items of a batch are completed together if the database allows that
  * @param numberBlock how many document numbers are fetched from the database at once
  * @param reconcile the settings of the background job that handles abandoned attempts
@@ -69,6 +70,7 @@ public record Settings(
         Duration sqlRetention,
         int maxNested,
         boolean reservesInAutoCommit,
+        boolean groupsReservations,
         boolean defersBatchCompletion,
         int numberBlock,
         Reconciling reconcile,

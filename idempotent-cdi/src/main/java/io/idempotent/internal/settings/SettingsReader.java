@@ -203,6 +203,7 @@ public final class SettingsReader {
                 duration("idempotent.sql.retention", "P7D", SHORTEST_LEASE, LONGEST),
                 number("idempotent.sql.max-nested", 8, 1, 10_000),
                 flag("idempotent.sql.auto-commit-reservation"),
+                flag("idempotent.sql.group-reservations"),
                 flag(SaferDefault.DEFERRED_BATCH_COMPLETION),
                 number("idempotent.sql.number-block", 1, 1, 1_000_000),
                 reconcile(deprecated),

@@ -6,6 +6,7 @@ import java.util.Optional;
 
 import io.idempotent.internal.sql.Row.State;
 import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.store.RetentionMargin;
 import io.idempotent.internal.store.UnknownEnd;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.idempotent.internal.sql.Row.State;
 import io.idempotent.internal.sql.statement.Parameters;
+import io.idempotent.internal.store.RetentionMargin;
 import io.idempotent.spi.Completion;
 
 /**

@@ -22,6 +22,7 @@ import io.idempotent.internal.sql.statement.Sql.Locks;
 import io.idempotent.internal.sql.statement.SqlStatement;
 import io.idempotent.internal.sql.statement.TextEncoding;
 import io.idempotent.internal.store.KeyHint;
+import io.idempotent.internal.store.RetentionMargin;
 import io.idempotent.internal.store.TransactionGuard.Written;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
@@ -170,9 +171,32 @@ public interface Dialect {
 
     /**
      * Inserts a reservation with the parameters of {@link SqlStatement#RESERVE}, in one of the library's own
-     * transactions.
+     * transactions. It inserts nothing if <code>:usable_until</code> has passed by the database's clock.
      */
     Insertion reserve(Session session, Parameters values) throws SQLException;
+
+    /** Inserts the reservations of several calls with one statement. */
+    interface GroupInsert {
+        /**
+         * Inserts some or all rows in the given order, and returns those that it has inserted. Each row has the
+         * parameters of {@link Dialect#reserve}, and <code>:async</code>, which is 1 if its commit need not wait for the
+         * disk. The statement waits for locks as briefly as the database allows, because one key would delay all others.
+         */
+        List<Map.Entry<Owner, Insertion>> run(Session session, List<Parameters> rows) throws SQLException;
+    }
+
+    /** Returns the insert for a group of reservations, or empty if each call reserves alone on this database. */
+    default Optional<GroupInsert> groupInsert() {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the options that the library appends when it creates the reservation table. The released schema scripts
+     * cannot get them, because migration tools store their checksums.
+     */
+    default String reservationTableOptions() {
+        return "";
+    }
 
     /**
      * Runs and commits a single statement, for example {@link #reserve}, outside the caller's transaction. A dialect

@@ -125,6 +125,7 @@ final class FailureLog {
         String cause =
                 error.getClass().getName() + ", SQLState " + error.getSQLState() + ", code " + error.getErrorCode();
         if (isOutage(error)) {
+            RedactedSqlError.log(System.Logger.Level.DEBUG, "The database is unavailable", failure);
             // A pool can alternate between broken and new connections, so the throttle applies unless the outage lasts.
             failingSince.compareAndSet(NOT_FAILING, ticker.getAsLong());
             long since = failingSince.get();

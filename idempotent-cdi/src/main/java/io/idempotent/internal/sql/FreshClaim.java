@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 
+import io.idempotent.internal.store.RetentionMargin;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Hold;
 

@@ -11,12 +11,12 @@ public sealed interface Insertion {
     /** The row was inserted and got this id. */
     record Inserted(long id) implements Insertion {}
 
-    /** Nothing was inserted and the database reported no error, because the key already has a row. */
+    /** Nothing was inserted and the database reported no error, because the key has a row or has expired. */
     record Skipped() implements Insertion {}
 
     /**
-     * A unique constraint rejected the row. The error does not prove that the key exists already, because it could come
-     * from another constraint, and constraints can have any name. The caller must read the key's row to confirm that.
+     * A unique constraint or the key's expiry rejected the row. The error proves neither, because it could come from
+     * another constraint or column. The caller must read the key's row, and then the clock, to confirm the cause.
      */
     record Rejected(SQLException error) implements Insertion {}
 

@@ -17,6 +17,7 @@ import io.idempotent.internal.sql.statement.SqlStatement;
 import io.idempotent.internal.sql.statement.Text;
 import io.idempotent.internal.sql.statement.TextEncoding;
 import io.idempotent.internal.store.ChildKeyUse;
+import io.idempotent.internal.store.RetentionMargin;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
@@ -286,6 +287,17 @@ public record Row(
     public static Parameters parameters(Hold hold) {
         Parameters row = hold.fence().isPresent() ? FencingToken.of(hold).parameters() : Parameters.NONE;
         return row.and("digest", hold.digest()).and("owner", hold.owner());
+    }
+
+    /**
+     * Asks the database whether a key has passed its own expiry time, <code>:usable_until</code>, which is
+     * {@code Long.MAX_VALUE} for a key without one. The purge removes the row of such a key only after that time, by the
+     * same clock. So a key whose row was purged always counts as expired, and cannot be reserved again.
+     */
+    public static boolean hasKeyExpired(Session session, Parameters values) throws SQLException {
+        return !values.get("usable_until").equals(Long.MAX_VALUE)
+                && session.first(SqlStatement.TIME_LEFT, left -> left.getLong(1) < 0, values)
+                        .orElseThrow();
     }
 
     /** Converts a value to the form that its column stores: bytes, a number, or a string. */

@@ -3,15 +3,12 @@
 package io.idempotent.internal.sql;
 
 import java.sql.SQLException;
-import java.sql.SQLTimeoutException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -20,8 +17,6 @@ import io.idempotent.internal.sql.DatabaseFeatures.Feature;
 import io.idempotent.internal.sql.Dialect.Fault;
 import io.idempotent.internal.sql.Row.FencingToken;
 import io.idempotent.internal.sql.Row.State;
-import io.idempotent.internal.sql.statement.Parameters;
-import io.idempotent.internal.sql.statement.Sql;
 import io.idempotent.internal.sql.statement.SqlStatement;
 import io.idempotent.internal.store.ChildKeyUse;
 import io.idempotent.spi.Acquisition;
@@ -37,27 +32,9 @@ import io.idempotent.spi.Reservation;
 final class SqlAcquisition {
     private static final int ROUNDS = 5;
 
-    /**
-     * The time for which a row is retained after its key has expired. It applies to keys with an expiry time of their
-     * own, such as one-time tokens. A duplicate may find such a key still valid, and then be delayed before it inserts
-     * its row. If the first call's row were purged during that delay, the insert would succeed and the call would run
-     * twice. This margin is longer than any such delay.
-     */
-    private static final Duration EXPIRY_MARGIN = Duration.ofHours(1);
-
-    /** The SQLState of a statement that the server has cancelled and undone. */
-    private static final String CANCELLED = "57014";
-
     private final SqlDatabase database;
     private final Reservation reservation;
-    private final Consumer<ChildKeyUse> earlierUse;
-    private final AtomicBoolean wrote = new AtomicBoolean();
-    private final AtomicBoolean isExpired = new AtomicBoolean();
-
-    private final long begunAt = System.nanoTime();
-
-    /** When the latest insert or takeover got its connection, which is just before the database started the lease. */
-    private volatile long connectedAt = begunAt;
+    private final ReservationWriter writer;
 
     /** Whether the key's row, as it was last read, belongs to an attempt whose lease has expired. */
     private volatile boolean hasExpiredLease;
@@ -68,7 +45,7 @@ final class SqlAcquisition {
     SqlAcquisition(SqlDatabase database, Reservation reservation, Consumer<ChildKeyUse> earlierUse) {
         this.database = database;
         this.reservation = reservation;
-        this.earlierUse = earlierUse;
+        this.writer = new ReservationWriter(database, reservation, earlierUse);
     }
 
     /**
@@ -125,8 +102,7 @@ final class SqlAcquisition {
      * ended, because a rejected insert can block other keys until then.
      */
     private Optional<Acquisition> insertOrRead() throws Exception {
-        Insertion insertion =
-                database.reserving(session -> isUsable(session) ? insertAndNote(session) : new Insertion.Skipped());
+        Insertion insertion = writer.insert();
         if (insertion instanceof Insertion.Inserted row) {
             return Optional.of(written(FencingToken.first(row.id()), false));
         }
@@ -146,72 +122,10 @@ final class SqlAcquisition {
      * otherwise. This check applies only if the key has no record to replay: an expired key that was used in time is
      * still replayed.
      */
-    private Optional<Acquisition> expired() {
-        return isExpired.get() ? Optional.of(Acquisition.Refused.EXPIRED) : Optional.empty();
-    }
-
-    /**
-     * Checks that the key has not passed its own expiry time, if it has one, just before its row is written. The purge
-     * removes the row of such a key only after that time, by the database's clock. This check uses the same clock, so a
-     * key whose row was purged always counts as expired and cannot be reserved again.
-     */
-    private boolean isUsable(Session session) throws SQLException {
-        Optional<Instant> until = reservation.usableUntil();
-        isExpired.set(until.isPresent()
-                && session.first(
-                                        SqlStatement.TIME_LEFT,
-                                        left -> left.getLong(1),
-                                        Parameters.of(
-                                                "usable_until", until.get().toEpochMilli()))
-                                .orElseThrow()
-                        < 0);
-        return !isExpired.get();
-    }
-
-    private Insertion insertAndNote(Session session) throws SQLException {
-        connectedAt = System.nanoTime();
-        boolean commits = session.isAutoCommit();
-        try {
-            Insertion insertion = insert(session);
-            wrote.compareAndSet(false, insertion instanceof Insertion.Inserted);
-            return insertion;
-        } catch (SQLException failure) {
-            wrote.compareAndSet(false, commits && mayHaveCommitted(failure));
-            throw failure;
-        }
-    }
-
-    /**
-     * Returns whether a failed insert may have committed all the same, because its reply was lost or late. A timeout
-     * with an error code comes from the server, which has undone the insert.
-     */
-    private boolean mayHaveCommitted(SQLException failure) {
-        return database.fault(failure) == Fault.OTHER
-                && !CANCELLED.equals(failure.getSQLState())
-                && !(failure instanceof SQLTimeoutException && failure.getErrorCode() > 0);
-    }
-
-    private Insertion insert(Session session) throws SQLException {
-        Parameters values = parameters().and("retention", database.dialect().initialRetention(reservation));
-        Optional<Sql> async = database.dialect().asyncReserve().filter(any -> reservation.commitsAsync());
-        return async.isPresent()
-                ? Insertion.of(session.insert(async.get(), values))
-                : database.dialect().reserve(session, values);
-    }
-
-    private Parameters parameters() {
-        return Row.parameters(reservation).and("min_expiry", earliestExpiry());
-    }
-
-    /**
-     * Returns the earliest time at which the row may expire, in epoch milliseconds, or 0 if the key never expires. That
-     * time is after the key's own expiry, so the purge never removes the row of a key that could still be used.
-     */
-    private long earliestExpiry() {
-        return reservation
-                .usableUntil()
-                .map(until -> until.plus(EXPIRY_MARGIN).toEpochMilli())
-                .orElse(0L);
+    private Optional<Acquisition> expired() throws Exception {
+        boolean isExpired = reservation.usableUntil().isPresent()
+                && database.read(session -> Row.hasKeyExpired(session, writer.parameters()));
+        return isExpired ? Optional.of(Acquisition.Refused.EXPIRED) : Optional.empty();
     }
 
     private Optional<Acquisition> found(Row row) throws Exception {
@@ -228,10 +142,10 @@ final class SqlAcquisition {
                             : row.replyTo(reservation));
         }
         if (row.fence().isLast()) {
-            database.inNewTransaction(session -> row.change(session, SqlStatement.DISCARD, parameters()));
+            database.inNewTransaction(session -> row.change(session, SqlStatement.DISCARD, writer.parameters()));
             return Optional.empty();
         }
-        boolean won = database.inNewTransaction(session -> takeOver(session, row));
+        boolean won = database.inNewTransaction(session -> writer.takeOver(session, row));
         return won ? Optional.of(written(row.fence().next(), row.state() == State.IN_PROGRESS)) : expired();
     }
 
@@ -246,33 +160,10 @@ final class SqlAcquisition {
             return Optional.of(Acquisition.Refused.MISMATCH);
         }
         boolean doubted = database.inNewTransaction(
-                session -> row.change(session, SqlStatement.MARK_EXPIRED_IN_DOUBT, parameters()));
+                session -> row.change(session, SqlStatement.MARK_EXPIRED_IN_DOUBT, writer.parameters()));
         return doubted
                 ? Optional.of(new Acquisition.Refused(Refusal.IN_DOUBT, Optional.empty(), true))
                 : Optional.empty();
-    }
-
-    private boolean takeOver(Session session, Row row) throws SQLException {
-        if (!isUsable(session)) {
-            return false;
-        }
-        connectedAt = System.nanoTime();
-        boolean won = row.change(session, SqlStatement.TAKE_OVER, parameters());
-        wrote.compareAndSet(false, won);
-        Optional<ChildKeyUse> use = row.childKeyUse();
-        if (won && use.isPresent()) {
-            // An earlier attempt may have sent child keys (idempotency keys derived from this call's key) to another
-            // system. The takeover has just erased that fact from the row. Write it again, so that the next attempt
-            // still learns it if this attempt crashes.
-            session.update(
-                    SqlStatement.NOTE_CHILD_KEY_USE,
-                    parameters()
-                            .and("id", row.fence().row())
-                            .and("owner", reservation.owner())
-                            .and("result", use.get().toBytes()));
-            earlierUse.accept(use.get());
-        }
-        return won;
     }
 
     /**
@@ -280,7 +171,7 @@ final class SqlAcquisition {
      * a connection does not count against its lease.
      */
     private Acquisition written(FencingToken fence, boolean tookOver) {
-        return new Acquisition.Acquired(hold(fence), tookOver, Duration.ofNanos(connectedAt - begunAt));
+        return new Acquisition.Acquired(hold(fence), tookOver, writer.queueTime());
     }
 
     private Hold hold(FencingToken fence) {
@@ -293,11 +184,9 @@ final class SqlAcquisition {
      * succeed, because the failure was a lock timeout and no call holds the key.
      */
     private Optional<Acquisition> afterFailure(Exception failure) {
-        if (wrote.getAndSet(false)) {
-            retract(failure);
-        }
+        writer.retract(failure);
         Fault fault = database.fault(failure);
-        if (!fault.isLockTimeout()) {
+        if (!fault.isLockTimeout() || writer.mayBeLockedByOwnGroup()) {
             return Optional.of(unavailable(failure));
         }
         if (fault == Fault.ROLLED_BACK) {
@@ -333,17 +222,5 @@ final class SqlAcquisition {
 
     private Acquisition unavailable(Exception failure) {
         return Acquisition.unavailable(database.reported(failure));
-    }
-
-    /**
-     * Releases this attempt's row after a failure that came after the row was written. The row may have committed
-     * despite the failure, and would then block the key.
-     */
-    private void retract(Exception failure) {
-        try {
-            database.reserving(session -> session.update(SqlStatement.RETRACT, Row.parameters(reservation.hold())));
-        } catch (Exception second) {
-            failure.addSuppressed(second);
-        }
     }
 }

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -36,9 +37,11 @@ import io.idempotent.internal.sql.Dialect.Fault;
 import io.idempotent.internal.sql.Session.SqlFunction;
 import io.idempotent.internal.sql.statement.TableNames;
 import io.idempotent.internal.sql.statement.TextEncoding;
+import io.idempotent.internal.store.GroupQueue;
 import io.idempotent.internal.tx.CallingComponent;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.internal.tx.OwnTransactions;
+import io.idempotent.spi.Owner;
 
 /**
  * Gives the store access to the application's database. It obtains connections and runs work in a new transaction, in
@@ -63,6 +66,7 @@ public final class SqlDatabase implements Session.Runner {
     private final FailureLog failures = new FailureLog(System::nanoTime);
     private final LockedKeys lockedKeys = new LockedKeys(System::nanoTime);
     private final AwaitedKeys awaitedKeys = new AwaitedKeys();
+    private final GroupQueue<ReservationWriter, Map<Owner, Insertion>> groups;
     private final AtomicInteger isolation = new AtomicInteger();
 
     // The following fields are set at startup, before any call.
@@ -87,6 +91,7 @@ public final class SqlDatabase implements Session.Runner {
         this.statements = new Statements(dialect, options, EnumSet.allOf(Migration.class));
         this.options = options;
         this.backoff = backoff;
+        this.groups = new GroupQueue<>(options.groupWait());
         this.networkTimeout = new NetworkTimeout(options.networkTimeout());
     }
 
@@ -197,7 +202,7 @@ public final class SqlDatabase implements Session.Runner {
                 : transactions.inNewTransaction(work);
     }
 
-    private boolean isInTransaction() {
+    boolean isInTransaction() {
         return registry.getTransactionStatus() != Status.STATUS_NO_TRANSACTION;
     }
 
@@ -524,6 +529,17 @@ public final class SqlDatabase implements Session.Runner {
 
     public DataSource source() {
         return source;
+    }
+
+    /** Returns whether reservations may share a transaction, which requires that all threads reach one database. */
+    public boolean groupsReservations() {
+        return !options.groupWait().isZero()
+                && route.isFixed()
+                && dialect.groupInsert().isPresent();
+    }
+
+    GroupQueue<ReservationWriter, Map<Owner, Insertion>> groups() {
+        return groups;
     }
 
     LockedKeys lockedKeys() {

@@ -8,7 +8,7 @@ import io.idempotent.internal.settings.DeprecatedSettings;
 import io.idempotent.internal.settings.Settings;
 
 /**
- * Timeouts and limits of the store, all of them positive.
+ * Timeouts and limits of the store.
  *
  * @param lockWait how long a statement of the library waits for a row that another transaction holds; some
  *     databases cut this to whole seconds, at least one
@@ -17,6 +17,7 @@ import io.idempotent.internal.settings.Settings;
  * @param nestedWait how long a thread waits for permission to ask for a second connection, once {@code maxNested}
  *     threads are doing so
  * @param reservesInAutoCommit whether the application prefers an auto-commit reservation to {@code REQUIRES_NEW}
+ * @param groupWait how long a reservation waits for a group at most; zero if reservations are not grouped
  * @param defersBatchCompletion whether the items of a batch are completed together if the dialect can do that
  */
 public record SqlOptions(
@@ -25,6 +26,7 @@ public record SqlOptions(
         int maxNested,
         Duration nestedWait,
         boolean reservesInAutoCommit,
+        Duration groupWait,
         boolean defersBatchCompletion) {
     /**
      * The default wait for a lock. It is short, because it is better for a caller to get "in progress" and retry
@@ -38,9 +40,12 @@ public record SqlOptions(
      */
     private static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(5);
 
+    /** The wait for a group is far longer than a reservation takes, but adds little to the wait during an outage. */
+    private static final Duration GROUP_WAIT = Duration.ofMillis(100);
+
     /** Creates options that reserve in {@code REQUIRES_NEW}. */
     public SqlOptions(Duration lockWait, Duration statementTimeout, int maxNested, Duration nestedWait) {
-        this(lockWait, statementTimeout, maxNested, nestedWait, false, false);
+        this(lockWait, statementTimeout, maxNested, nestedWait, false, Duration.ZERO, false);
     }
 
     /** Returns the options that the application has configured. */
@@ -52,6 +57,7 @@ public record SqlOptions(
                 settings.maxNested(),
                 bounds.nestedWait().orElse(LOCK_WAIT),
                 settings.reservesInAutoCommit(),
+                settings.groupsReservations() ? GROUP_WAIT : Duration.ZERO,
                 settings.defersBatchCompletion());
     }
 

@@ -7,14 +7,15 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 import io.idempotent.internal.sql.Row.State;
+import io.idempotent.internal.sql.statement.SqlStatement;
 import io.idempotent.internal.store.RecordWatch;
+import io.idempotent.internal.store.TransactionGuard.Written;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
-import io.idempotent.spi.Transition;
 
 /** Reads a key's row for a duplicate that runs inside a transaction. */
 record SqlRecordWatch(SqlStore store) implements RecordWatch {
@@ -63,9 +64,13 @@ record SqlRecordWatch(SqlStore store) implements RecordWatch {
         return store.database().awaitedKeys().during(digest, call);
     }
 
+    /** Leaves a row alone if its completion was undone. Other checks decide whether the transaction may commit then. */
     @Override
-    public Transition restartRetention(Hold hold, Completion completion) {
-        return store.completeAgain(hold, completion);
+    public boolean restartRetention(Hold hold, Completion completion) {
+        return new SqlTransactionGuard(store.database())
+                .askAtCommit(session -> store.database().dialect().findCompletion(session, hold) == Written.PRESENT
+                        && session.update(SqlStatement.COMPLETE_CLAIM, SqlStore.parameters(hold, completion)) == 1)
+                .orElse(false);
     }
 
     private boolean inCallersTransaction(Session.SqlFunction<Session, Boolean> check) {

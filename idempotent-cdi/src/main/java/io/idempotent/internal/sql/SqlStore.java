@@ -311,15 +311,7 @@ public final class SqlStore
                 : database.dialect().complete(session, values);
     }
 
-    /** Repeats the completion of a row that the current transaction has completed, and so moves its expiry. */
-    Transition completeAgain(Hold hold, Completion completion) {
-        return orUnavailable(() -> database.inCallersTransaction(
-                session -> session.update(SqlStatement.COMPLETE_CLAIM, parameters(hold, completion)) == 1
-                        ? Transition.APPLIED
-                        : Transition.NOT_OWNER));
-    }
-
-    private static Parameters parameters(Hold hold, Completion completion) {
+    static Parameters parameters(Hold hold, Completion completion) {
         boolean retains = completion.outcome().isPresent();
         return Row.parameters(hold)
                 .and("state", retains ? State.SUCCEEDED : State.RELEASED_BY_COMMIT)

@@ -174,7 +174,7 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
         return database.dialect().transactionId(session);
     }
 
-    private <T> Optional<T> askAtCommit(SqlFunction<Session, T> question) {
+    <T> Optional<T> askAtCommit(SqlFunction<Session, T> question) {
         try {
             return ask(database::checkAtCommit, question);
         } catch (MisconfiguredStoreException notEnlisted) {

@@ -13,7 +13,6 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
-import io.idempotent.spi.Transition;
 
 /**
  * Lets a duplicate that runs inside a transaction follow the record of the first call. The duplicate cannot rely on its
@@ -72,8 +71,8 @@ public interface RecordWatch {
      */
     <T> T awaiting(Digest digest, Supplier<T> call);
 
-    /** Lets the retention of a record that the current transaction has completed start now. */
-    Transition restartRetention(Hold hold, Completion completion);
+    /** Lets the retention of a record that the current transaction has completed start now. Returns whether it could. */
+    boolean restartRetention(Hold hold, Completion completion);
 
     /** A store that has its records in the application's database. */
     interface Source {

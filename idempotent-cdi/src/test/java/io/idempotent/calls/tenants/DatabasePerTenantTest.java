@@ -2,6 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.tenants;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
@@ -18,6 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.RequestScoped;
@@ -45,6 +49,8 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.idempotent.testing.RoutedTenants.as;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -459,5 +465,51 @@ class DatabasePerTenantTest {
         assertThat(List.of(book("west"), book("west"))).containsOnly("west/I-1");
 
         assertThat(warnings("253")).singleElement().asString().contains("not renewed", "TenantDatabases");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void groups_formWithinADatabase_andOnlyIfTheRoutingIsDeclared(boolean isDeclared) throws Exception {
+        List<String> names = List.of("north", "south");
+        tenants.pools().forEach(AgroalDataSource::close);
+        tenants.withoutTenant(slowPostgres());
+        for (String tenant : names) {
+            tenants.add(tenant, slowPostgres());
+        }
+        start(
+                Map.of("idempotent.sql.group-reservations", "true"),
+                isDeclared ? RoutedTenants.Databases.class : RoutedTenants.Resolver.class);
+        names.forEach(this::book);
+
+        TenantOffice office = application.bean(TenantOffice.class);
+        List<CompletableFuture<String>> calls = IntStream.range(0, 64)
+                .mapToObj(call -> CompletableFuture.supplyAsync(
+                        () -> as(names.get(call % 2), () -> office.book("G-" + call / 2)),
+                        task -> new Thread(task).start()))
+                .toList();
+
+        assertThat(calls).map(CompletableFuture::join).doesNotHaveDuplicates();
+        for (String tenant : names) {
+            assertThat(as(
+                            tenant,
+                            () -> application.number(
+                                    "SELECT COUNT(*) FROM idempotency_reservation WHERE key_text LIKE 'G-%' AND tenant_id = '"
+                                            + tenant + "'")))
+                    .isEqualTo(32);
+        }
+        assertThat(log.said().stream().anyMatch(line -> line.startsWith("A group of")))
+                .isEqualTo(isDeclared);
+        assertThat(warnings("253")).hasSize(isDeclared ? 0 : 1).allMatch(line -> line.contains("stops grouping"));
+    }
+
+    /** Returns a small pool whose inserts are slow, so that concurrent reservations queue up. */
+    private static AgroalDataSource slowPostgres() throws IOException {
+        AgroalDataSource pool = JtaServer.pool(TestDatabase.POSTGRESQL.newUrl(), 10);
+        execute(pool, Ledger.table(TestDatabase.POSTGRESQL));
+        try (InputStream schema = Monitoring.class.getResourceAsStream("/io/idempotent/sql/postgresql/schema.sql")) {
+            execute(pool, new String(schema.readAllBytes(), StandardCharsets.UTF_8));
+        }
+        execute(pool, "ALTER TABLE idempotency_reservation ADD CHECK (pg_sleep(0.03) IS NOT NULL)");
+        return pool;
     }
 }

@@ -3,6 +3,7 @@
 package io.idempotent.calls.transactions;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -13,6 +14,7 @@ import io.idempotent.KeyedCall;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.jobs.CallsThatSkipTest.Timer;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.Eventually;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Test;
@@ -35,7 +37,7 @@ class SavepointsTest {
 
     private final String order = UUID.randomUUID().toString();
     private final Ledger ledger = application.bean(Ledger.class);
-    private final IdempotentOperation<Void> book =
+    private IdempotentOperation<Void> book =
             application.bean(Idempotency.class).operation(order).build();
     private final Timer caller = application.bean(Timer.class);
 
@@ -81,6 +83,25 @@ class SavepointsTest {
             transaction.run();
             assertRows(0, laterCalls);
         }
+    }
+
+    @Test
+    void undoneCall_doesNotFailACommitThatRestartsTheRetention() throws Exception {
+        book = application
+                .bean(Idempotency.class)
+                .operation("short-" + order)
+                .retention(Duration.ofSeconds(5))
+                .build();
+
+        caller.fire(() -> {
+            book("a");
+            bookAndUndo("b");
+            Eventually.pause(Duration.ofMillis(1100));
+        });
+
+        assertRows(1, 0);
+        book("b");
+        assertRows(1, 1);
     }
 
     @Test

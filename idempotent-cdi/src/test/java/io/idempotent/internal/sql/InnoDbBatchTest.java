@@ -108,7 +108,7 @@ class InnoDbBatchTest extends AbstractSqlTest {
     void deferredCompletion_storesEachOutcome_locksNoGap_andFixesNoSnapshot(
             String driver, String provider, boolean preparesOnServer, int keys) throws Exception {
         Duration timeout = Duration.ofSeconds(9);
-        SqlOptions deferring = new SqlOptions(timeout, timeout, 2, timeout, false, true);
+        SqlOptions deferring = new SqlOptions(timeout, timeout, 2, timeout, false, Duration.ZERO, true);
         Map<Hold, Completion> completions = new HashMap<>();
         try (AgroalDataSource pool =
                 JtaServer.xaPool(url(driver) + "&useServerPrepStmts=" + preparesOnServer, 2, provider)) {

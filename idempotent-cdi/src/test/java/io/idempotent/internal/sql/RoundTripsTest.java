@@ -5,8 +5,10 @@ package io.idempotent.internal.sql;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,6 +21,7 @@ import io.idempotent.Durability;
 import io.idempotent.Idempotency;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.KeyedCall;
+import io.idempotent.Recovery;
 import io.idempotent.WhenInProgress;
 import io.idempotent.internal.sql.schema.FeatureProbes;
 import io.idempotent.internal.store.KeyHint;
@@ -27,6 +30,8 @@ import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
+import io.idempotent.spi.Owner;
+import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.DatabaseSource;
@@ -77,6 +82,7 @@ class RoundTripsTest extends Samples {
                 // On MySQL an UPDATE sets its digest.
                 "claim",
                 (database.isMySql() ? 2 : 1) + bounds));
+        expected.put("reservation of a token", insert);
         // These duplicates find a call in progress, so they read its row again with the lease.
         expected.putAll(Map.of(
                 "alone: first call",
@@ -225,6 +231,16 @@ class RoundTripsTest extends Samples {
         Hold[] hold = new Hold[1];
         Completion done = keep("done");
         found.put("reservation", proxy.trips(() -> hold[0] = AbstractSqlTest.hold(ask(store, KeyHint.NEW, digest))));
+        Reservation token = new Reservation(
+                anyDigest(),
+                fingerprint(1),
+                Owner.fresh(),
+                LEASE,
+                RETENTION,
+                new Reservation.Origin(Optional.empty(), "order", "token"),
+                Recovery.RETRY,
+                Optional.of(Instant.now().plusSeconds(600)));
+        found.put("reservation of a token", proxy.trips(() -> AbstractSqlTest.hold(store.acquire(token, KeyHint.NEW))));
         found.put("reservation, read first", proxy.trips(() -> ask(store, KeyHint.REPEATED, anyDigest())));
         server.inTransaction(() -> found.put(
                 "commit point",

@@ -48,6 +48,7 @@ public final class SqlFixture implements AutoCloseable {
                 timeouts.maxNested(),
                 timeouts.nestedWait(),
                 inAutoCommit,
+                timeouts.groupWait(),
                 false);
     }
 
@@ -111,6 +112,7 @@ public final class SqlFixture implements AutoCloseable {
                         options.maxNested(),
                         options.nestedWait(),
                         options.reservesInAutoCommit(),
+                        options.groupWait(),
                         options.defersBatchCompletion())
                 : options;
     }

@@ -15,6 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.spi.CDI;
 import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
@@ -111,6 +112,24 @@ public class NotDoneOverHttpTest {
             return response(signature);
         }
 
+        @POST
+        @Path("outer")
+        @Transactional
+        @Idempotent(type = KeyType.HEADER)
+        public String outer(@HeaderParam("Signature") String signature) {
+            book("outer");
+            return CDI.current().select(Hooks.class).get().inner(signature);
+        }
+
+        @POST
+        @Path("inner")
+        @Transactional(Transactional.TxType.REQUIRES_NEW)
+        @Idempotent(type = KeyType.OPTIONAL_HEADER)
+        public String inner(@HeaderParam("Signature") String signature) {
+            book(signature);
+            return (String) response(signature).getEntity();
+        }
+
         private Response response(String signature) {
             if (signature.equals("old")) {
                 context.markNotDone();
@@ -181,6 +200,12 @@ public class NotDoneOverHttpTest {
         assertRedeliveryBooksOnce(path);
         assertThat(deliver(server.request("not-done/" + path), "keyless")).isEqualTo("200 success");
         assertThat(COMMITTED).containsExactly("new", "keyless");
+    }
+
+    @Test
+    void nestedCallWithoutAKey_marksOnlyItself() throws Exception {
+        assertThat(deliver("outer", "old")).isEqualTo("200 failure");
+        assertThat(COMMITTED).containsExactly("outer");
     }
 
     @InterceptorBinding

@@ -56,6 +56,8 @@ final class H2Dialect extends StandardDialect {
                 NOW,
                 "present",
                 NOW,
+                "first_attempt",
+                ONE_UNLESS_EXPIRED,
                 "completed_expiry",
                 COMPLETED_EXPIRY,
                 "limit",

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import io.idempotent.internal.sql.Claim;
 import io.idempotent.internal.sql.ClaimedRow;
 import io.idempotent.internal.sql.Dialect;
+import io.idempotent.internal.sql.Insertion;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Row.State;
 import io.idempotent.internal.sql.Session;
@@ -36,13 +37,14 @@ import io.idempotent.internal.store.TransactionGuard.Written;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
+import io.idempotent.spi.Owner;
 
 /**
  * The common base of the dialects for MariaDB and MySQL. InnoDB locks not only rows but also the index gaps between
  * them, so one key can block the keys next to it. The algorithms therefore find rows by id, and check whether a lock
  * really belongs to a call with the same key.
  *
- * <p>A plain INSERT and the unique key decide which call was first. The alternatives are unsuitable: INSERT IGNORE
+ * <p>A plain INSERT and the unique key decide whether a call is a duplicate. The alternatives cannot: INSERT IGNORE
  * would hide other errors, and the row count of ON DUPLICATE KEY UPDATE depends on the connection's settings.
  */
 abstract class InnoDbDialect extends StandardDialect {
@@ -59,6 +61,9 @@ abstract class InnoDbDialect extends StandardDialect {
      * expression, which makes the statement faster to parse.
      */
     private static final String CLAIM_TIMES = "{now}, reserved_at, reserved_at, reserved_at + :retention";
+
+    private static final String RESERVED_TIMES =
+            "{now}, reserved_at + :lease, GREATEST(reserved_at + :retention, :min_expiry)";
 
     /**
      * Does the same as {@link SqlStatement#COMPLETE_CLAIM}, but finds the row by its id, because a search by digest
@@ -136,7 +141,25 @@ abstract class InnoDbDialect extends StandardDialect {
 
     @Override
     public Map<String, String> expressions(SqlOptions options) {
-        return Map.of("now", NOW, "present", NOW, "limit", "LIMIT :limit", "claim_times", CLAIM_TIMES);
+        return Map.of(
+                "now",
+                NOW,
+                "present",
+                NOW,
+                "limit",
+                "LIMIT :limit",
+                "claim_times",
+                CLAIM_TIMES,
+                "reserved_times",
+                RESERVED_TIMES,
+                "first_attempt",
+                ONE_UNLESS_EXPIRED);
+    }
+
+    /** At InnoDB's default of 50, MySQL splits and merges the same pages again and again, and logs each merge. */
+    @Override
+    public String reservationTableOptions() {
+        return " COMMENT = 'MERGE_THRESHOLD=40'";
     }
 
     @Override
@@ -202,20 +225,41 @@ abstract class InnoDbDialect extends StandardDialect {
         return runner.inAutoCommit(work);
     }
 
-    /**
-     * Inserts the reservation, and throws if that took as long as the statement timeout. The timeout may have cut short
-     * the wait for a semi-synchronous replica. The server can then still report success, although the replica has not
-     * confirmed the row.
-     */
     @Override
     OptionalLong insertReservation(Session session, Parameters values) throws SQLException {
+        return inTime(session, any -> super.insertReservation(session, values));
+    }
+
+    /** A lock or a rejected row undoes the whole statement here, but leaves the transaction usable. */
+    @Override
+    public Optional<GroupInsert> groupInsert() {
+        return Optional.of((session, rows) -> {
+            try {
+                return inTime(session, any -> insertGroup(session, rows));
+            } catch (SQLException failure) {
+                if (isRejection(failure) || fault(failure) == Fault.LOCKED) {
+                    return List.of();
+                }
+                throw failure;
+            }
+        });
+    }
+
+    abstract List<Map.Entry<Owner, Insertion>> insertGroup(Session session, List<Parameters> rows) throws SQLException;
+
+    /**
+     * Inserts reservations, and throws if that took as long as the statement timeout. The timeout may have cut short
+     * the wait for a semi-synchronous replica. The server can then still report success, although the replica has not
+     * confirmed the rows.
+     */
+    private static <T> T inTime(Session session, Session.SqlFunction<Session, T> insert) throws SQLException {
         long begin = System.nanoTime();
-        OptionalLong row = super.insertReservation(session, values);
+        T result = insert.apply(session);
         if (TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin)
                 >= session.options().statementSeconds()) {
             throw new SQLTimeoutException("The reservation took longer than the statement timeout");
         }
-        return row;
+        return result;
     }
 
     /**

@@ -2,6 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql.dialect;
 
+import io.idempotent.spi.Digest;
+import io.idempotent.spi.Bytes;
+import io.idempotent.internal.sql.Row;
+import java.util.stream.Collectors;
+import java.sql.ResultSet;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -10,15 +15,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.sql.Insertion;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.SqlOptions;
 import io.idempotent.internal.sql.Undo;
+import io.idempotent.internal.sql.statement.Parameters;
 import io.idempotent.internal.sql.statement.Sql;
 import io.idempotent.internal.sql.statement.Sql.Locks;
 import io.idempotent.internal.sql.statement.SqlStatement;
+import io.idempotent.spi.Owner;
 
 /** The dialect for MariaDB 10.6 and later, which can set timeouts for a single statement. */
 final class MariaDbDialect extends InnoDbDialect {
+    /**
+     * Inserts the rows without waiting for a lock. IGNORE skips duplicates. If it skips a row because of another error,
+     * that error appears when the row's call tries alone.
+     */
+    private static final Sql RESERVE_GROUP = Sql.of(Locks.NONE, """
+            INSERT IGNORE INTO {reservation} ({call_columns} state, attempt, reserved_at, lease_until, expires_at)
+            VALUES ({call_values} 'P', {first_attempt}, {reserved_times}) RETURNING owner, id""");
+
     /**
      * Tries to end an XA branch that does not exist. That always fails and changes nothing, but the error shows the
      * session's state: "unknown XID" (1397) in an active branch, and "wrong state" (1399) anywhere else. The server
@@ -54,7 +70,8 @@ final class MariaDbDialect extends InnoDbDialect {
      */
     @Override
     public Optional<String> withTimeouts(Locks locks, String template) {
-        return locks == Locks.SEVERAL ? Optional.empty() : Optional.of(waiting("{lock_seconds}", template));
+        String seconds = template.equals(RESERVE_GROUP.template()) ? "0" : "{lock_seconds}";
+        return locks == Locks.SEVERAL ? Optional.empty() : Optional.of(waiting(seconds, template));
     }
 
     @Override
@@ -89,6 +106,11 @@ final class MariaDbDialect extends InnoDbDialect {
             }
             throw failure;
         }
+    }
+
+    @Override
+    List<Map.Entry<Owner, Insertion>> insertGroup(Session session, List<Parameters> rows) throws SQLException {
+        return session.insertAll(RESERVE_GROUP, StandardDialect::inserted, rows);
     }
 
     @Override

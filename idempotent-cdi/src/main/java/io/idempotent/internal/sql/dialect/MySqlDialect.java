@@ -2,6 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql.dialect;
 
+import io.idempotent.spi.Bytes;
+import io.idempotent.internal.sql.statement.SqlStatement;
+import io.idempotent.internal.sql.statement.Sql.Locks;
+import io.idempotent.internal.sql.Row;
+import java.util.stream.Collectors;
+import java.sql.ResultSet;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -9,11 +15,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.sql.Claim;
+import io.idempotent.internal.sql.Insertion;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.Undo;
 import io.idempotent.internal.sql.statement.Parameters;
 import io.idempotent.internal.sql.statement.Sql;
 import io.idempotent.spi.Digest;
+import io.idempotent.spi.Owner;
 
 /**
  * The dialect for MySQL 8 and later. MySQL's driver also reports a MariaDB server as MySQL, so both servers must
@@ -23,6 +31,8 @@ import io.idempotent.spi.Digest;
  * closing a connection rolls its transaction back.
  */
 final class MySqlDialect extends InnoDbDialect {
+private static final Sql FIND_GROUP = Sql.of(Locks.NONE, "SELECT owner, id, digest FROM {reservation} WHERE digest IN (:digests)");
+
     private final MySqlXaState xaState = new MySqlXaState();
 
     MySqlDialect() {
@@ -69,6 +79,28 @@ final class MySqlDialect extends InnoDbDialect {
     @Override
     StandardClaim newClaim(Session session, Claim claim) {
         return new MySqlClaim(this, session, claim);
+    }
+
+        /**
+     * Reads which keys exist, and inserts the others. With IGNORE, a duplicate would leave a lock that blocks all other
+     * inserts, as {@link MySqlClaim} explains, while the statement may still wait a second for another key.
+     */
+    @Override
+List<Map.Entry<Owner, Insertion>> insertGroup(Session session, List<Parameters> rows) throws SQLException {
+        List<Object> existing = session.find(FIND_GROUP, row -> new Digest(Bytes.of(row.getBytes("digest"))), digests(rows));
+        List<Parameters> absent = rows.stream()
+                .filter(row -> !existing.contains(row.get("digest")))
+                .toList();
+        if (absent.isEmpty()) {
+            return List.of();
+        }
+        session.insertAll(SqlStatement.RESERVE, absent);
+        return session.find(FIND_GROUP, StandardDialect::inserted, digests(absent));
+    }
+
+    private static Parameters digests(List<Parameters> rows) {
+        return Parameters.of(
+                "digests", rows.stream().map(row -> row.get("digest")).toList());
     }
 
     @Override

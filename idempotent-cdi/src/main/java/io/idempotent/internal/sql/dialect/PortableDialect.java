@@ -116,6 +116,9 @@ final class PortableDialect extends StandardDialect {
      */
     @Override
     OptionalLong insertReservation(Session session, Parameters values) throws SQLException {
+        if (Row.hasKeyExpired(session, values)) {
+            return OptionalLong.empty();
+        }
         session.update(SqlStatement.RESERVE, values);
         return OptionalLong.of(
                 session.first(READ_ID, row -> row.getLong(1), values).orElseThrow());

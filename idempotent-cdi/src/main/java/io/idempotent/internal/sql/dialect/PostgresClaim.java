@@ -9,12 +9,12 @@ import java.util.List;
 import io.idempotent.internal.sql.Claim;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.FreshClaim;
-import io.idempotent.internal.sql.RetentionMargin;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.statement.Parameters;
 import io.idempotent.internal.sql.statement.Sql;
 import io.idempotent.internal.sql.statement.Sql.Locks;
+import io.idempotent.internal.store.RetentionMargin;
 import io.idempotent.spi.Digest;
 
 /**

@@ -19,7 +19,6 @@ import java.util.stream.Collectors;
 import io.idempotent.Recovery;
 import io.idempotent.internal.sql.Claim;
 import io.idempotent.internal.sql.Insertion;
-import io.idempotent.internal.sql.RetentionMargin;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.SqlOptions;
@@ -31,6 +30,7 @@ import io.idempotent.internal.sql.statement.Sql.Locks;
 import io.idempotent.internal.sql.statement.SqlStatement;
 import io.idempotent.internal.sql.statement.TextEncoding;
 import io.idempotent.internal.store.KeyHint;
+import io.idempotent.internal.store.RetentionMargin;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
@@ -249,6 +249,11 @@ final class PostgresDialect extends StandardDialect {
     @Override
     public boolean readsFirst(KeyHint hint, boolean isClaim, Callable<Boolean> isSerializable) throws Exception {
         return hint != KeyHint.UNKNOWN && super.readsFirst(hint, isClaim, isSerializable);
+    }
+
+    @Override
+    public Optional<GroupInsert> groupInsert() {
+        return Optional.of((session, rows) -> session.find(PostgresStatements.RESERVE_GROUP, StandardDialect::inserted, Parameters.arrays(rows)));
     }
 
     @Override

@@ -47,7 +47,7 @@ final class PostgresStatements {
               ({call_columns} state, attempt, reserved_at, lease_until, expires_at)
             SELECT {call_values} 'P', 1, t, t + :lease, GREATEST(t + :retention, :min_expiry)
             FROM (SELECT {present} AS t OFFSET 0) AS clock
-            WHERE {timeouts}""";
+            WHERE t <= :usable_until AND {timeouts}""";
 
     private static final String UNLESS_PRESENT = " ON CONFLICT (digest) DO NOTHING";
 
@@ -57,6 +57,28 @@ final class PostgresStatements {
      */
     static final Sql RESERVE_ASYNC = Sql.of(
             Locks.ONE, RESERVE + " AND set_config('synchronous_commit', 'off', TRUE) IS NOT NULL" + UNLESS_PRESENT);
+
+    /**
+     * Inserts one row for each element of the arrays. The lock timeout is long enough for another group to commit, and
+     * ends before PostgreSQL looks for a deadlock, whose victim could be the application. The commit is asynchronous
+     * only if all rows allow that. The subquery hides the number of digests from the planner, so one plan serves all.
+     */
+    static final Sql RESERVE_GROUP = Sql.of(Locks.SEVERAL, """
+            INSERT INTO {reservation} ({call_columns} state, attempt, reserved_at, lease_until, expires_at)
+            SELECT digest, tenant_id, operation, key_text, owner, fingerprint, recovery, <<2:by_name, of_method,>>
+                   'P', 1, t, t + lease, GREATEST(t + retention, min_expiry)
+            FROM (SELECT UNNEST((SELECT CAST(:digest AS BYTEA[]))) AS digest, UNNEST(CAST(:tenant AS VARCHAR[])) AS tenant_id,
+                    UNNEST(CAST(:operation AS VARCHAR[])) AS operation, UNNEST(CAST(:key AS VARCHAR[])) AS key_text,
+                    UNNEST(CAST(:new_owner AS BYTEA[])) AS owner, UNNEST(CAST(:fingerprint AS BYTEA[])) AS fingerprint,
+                    <<2:UNNEST(CAST(:second_fingerprint AS BYTEA[])) AS by_name, UNNEST(CAST(:of_method AS BIGINT[])) AS of_method,>>
+                    UNNEST(CAST(:recovery AS VARCHAR[])) AS recovery, UNNEST(CAST(:lease AS BIGINT[])) AS lease,
+                    UNNEST(CAST(:retention AS BIGINT[])) AS retention, UNNEST(CAST(:min_expiry AS BIGINT[])) AS min_expiry,
+                    UNNEST(CAST(:usable_until AS BIGINT[])) AS usable_until) AS v,
+                 (SELECT {present} AS t, set_config('lock_timeout', '50', TRUE) AS short_wait,
+                    CASE WHEN 1 = ALL(CAST(:async AS BIGINT[])) THEN set_config('synchronous_commit', 'off', TRUE) END AS async
+                  WHERE {timeouts} OFFSET 0) AS clock
+            WHERE t <= usable_until
+            ON CONFLICT (digest) DO NOTHING RETURNING owner, id""");
 
     /**
      * Renews many leases with one statement, whose parameters are arrays. It returns each reservation that is still in

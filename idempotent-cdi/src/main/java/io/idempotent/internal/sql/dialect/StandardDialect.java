@@ -2,6 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql.dialect;
 
+import io.idempotent.spi.Digest;
+import io.idempotent.internal.sql.Row;
+import java.util.stream.Collectors;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -56,6 +59,14 @@ abstract class StandardDialect implements Dialect {
      * The maximum number of keys per statement. Even with the longest keys, such a statement stays below a megabyte.
      */
     private static final int CHUNK = 200;
+
+    /**
+     * The number 1, for the first attempt of a new row. The sum overflows once the key has expired, which fails the
+     * insert whatever the SQL mode and the table's constraints are. An INSERT … VALUES has no other place for a condition.
+     */
+    static final String ONE_UNLESS_EXPIRED = "SIGN({now} + (" + Long.MAX_VALUE + " - :usable_until))";
+
+    private static final String OVERFLOW = "22003";
 
     abstract OldestVersion oldestVersion();
 
@@ -118,11 +129,16 @@ abstract class StandardDialect implements Dialect {
         try {
             return Insertion.of(insertReservation(session, values));
         } catch (SQLException failure) {
-            if (fault(failure) == Fault.DUPLICATE) {
+            if (isRejection(failure)) {
                 return new Insertion.Rejected(failure);
             }
             throw failure;
         }
+    }
+
+    /** Returns whether the insert of a reservation may have failed because its key exists or has expired. */
+    final boolean isRejection(SQLException failure) {
+        return fault(failure) == Fault.DUPLICATE || OVERFLOW.equals(failure.getSQLState());
     }
 
     OptionalLong insertReservation(Session session, Parameters values) throws SQLException {
@@ -293,4 +309,10 @@ abstract class StandardDialect implements Dialect {
             return found.getString(1);
         }
     }
+
+/** Reads the owner and the id of a row that a group has inserted. */
+    static Map.Entry<Owner, Insertion> inserted(ResultSet row) throws SQLException {
+        return Map.entry(Row.owner(row.getBytes(1)), new Insertion.Inserted(row.getLong(2)));
+    }
+
 }

@@ -52,6 +52,6 @@ final class Probe {
 
     /** Returns the parameters of {@link SqlStatement#RESERVE} for a reservation. */
     static Parameters values(Reservation reservation) {
-        return Row.parameters(reservation).and("min_expiry", 0L);
+        return Row.parameters(reservation).and("min_expiry", 0L).and("usable_until", Long.MAX_VALUE);
     }
 }

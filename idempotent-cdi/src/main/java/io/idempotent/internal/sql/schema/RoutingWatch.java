@@ -20,15 +20,13 @@ import io.idempotent.internal.sql.SqlFailures;
  * which drivers usually know without a round trip.
  */
 final class RoutingWatch implements Route {
-    private static final Problem SECOND_DATABASE = new Problem(
-            Message.ROUTING_DATASOURCE,
-            "idempotent.datasource",
+    private static final String SECOND_DATABASE =
             "routes to more than one database, but there is no TenantDatabases bean. Only the database that it selects without a"
                     + " tenant is looked after. In the others, tables are not created or migrated, leases are not renewed, so a"
                     + " long call can run twice, calls in doubt are not reconciled, expired records are not purged, and the console"
                     + " and metrics miss their records. Without a TenantResolver, tenants also share their keys in Redis."
                     + " Provide a TenantResolver and a bean of type io.idempotent.spi.TenantDatabases; see"
-                    + " docs/multi-tenancy.md");
+                    + " docs/multi-tenancy.md";
 
     private final SqlDatabase database;
     private final boolean isSchemaConfigured;
@@ -78,8 +76,12 @@ final class RoutingWatch implements Route {
                 // table names.
                 database.useTables(database.tableNames().unqualified());
             }
+            String groups = database.groupsReservations()
+                    ? ". This node stops grouping, since a group could reserve a key in the wrong database. Until you have that bean, remove idempotent.sql.group-reservations"
+                    : "";
             if (hasWarned.compareAndSet(false, true)) {
-                warnings.accept(SECOND_DATABASE);
+                warnings.accept(
+                        new Problem(Message.ROUTING_DATASOURCE, "idempotent.datasource", SECOND_DATABASE + groups));
             }
         }
     }

@@ -222,7 +222,10 @@ public final class Schema {
                 default -> new Catalog(connection).hasFunction(names.schema().orElse(connection.getSchema()), name);
             };
             if (!exists) {
-                pending.add(ddl);
+                pending.add(
+                        name.equals(names.reservation())
+                                ? ddl + database.dialect().reservationTableOptions()
+                                : ddl);
             }
         }
         for (Migration migration : Migration.values()) {

@@ -29,7 +29,7 @@ public enum SqlStatement implements Sql {
     RESERVE(Locks.ONE, """
             INSERT INTO {reservation}
               ({call_columns} state, attempt, reserved_at, lease_until, expires_at)
-            VALUES ({call_values} 'P', 1, {now}, {now} + :lease, {reserved_expiry})"""),
+            VALUES ({call_values} 'P', {first_attempt}, {reserved_times})"""),
 
     /**
      * Inserts the row of a claim in the caller's transaction, without waiting for another transaction. If the key has a
@@ -248,6 +248,8 @@ public enum SqlStatement implements Sql {
                     "call_values",
                     ":digest, :tenant, :operation, :key, :new_owner, :fingerprint, :recovery, <<2::second_fingerprint, :of_method,>>"),
             Map.entry("this_row", "id = :id"),
+            Map.entry("first_attempt", "1"),
+            Map.entry("reserved_times", "{now}, {now} + :lease, {reserved_expiry}"),
             Map.entry("claim_times", "{now}, {now}, {now}, {now} + :retention"),
             Map.entry("row_columns", ROW_COLUMNS),
             Map.entry("no_fingerprint", "NULL"),

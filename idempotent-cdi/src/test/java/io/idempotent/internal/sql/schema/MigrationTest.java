@@ -436,4 +436,25 @@ class MigrationTest extends AbstractSqlTest {
         assertThat(SqlAdmin.of(node).operationNames().recentExcept(Set.of("book", "import")))
                 .isEmpty();
     }
+
+    @Test
+    void mergeThreshold_isSetForNewTables_andByAnOptionalScript() throws Exception {
+        started(SchemaMode.CREATE);
+        assertThat(warnings).isEmpty();
+        if (database == TestDatabase.MARIADB) {
+            assertThat(mergeThreshold()).isEqualTo(50);
+            run(script("migration-3.sql"));
+            assertThat(mergeThreshold()).isEqualTo(40);
+            dropTables();
+            started(SchemaMode.CREATE);
+            assertThat(mergeThreshold()).isEqualTo(40);
+        }
+    }
+
+    /** Returns the highest value that InnoDB applies to an index of the reservation table. */
+    private long mergeThreshold() {
+        String catalog = "information_schema.innodb_" + (database.isMySql() ? "" : "sys_");
+        return server().number("SELECT MAX(merge_threshold) FROM " + catalog + "indexes JOIN " + catalog
+                + "tables t USING (table_id) WHERE t.name = CONCAT(DATABASE(), '/idempotency_reservation')");
+    }
 }

@@ -29,7 +29,6 @@ public final class Bench {
         parts.put("redis", new RedisPart());
         parts.put("front", new FrontPart());
         parts.put("cors", new CorsPart());
-        parts.put("releases", new ReleasesPart());
         parts.put("memory", new MemoryPart());
         parts.put("server", new ServerPart());
         return parts;

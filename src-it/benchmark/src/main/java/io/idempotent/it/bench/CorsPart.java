@@ -4,7 +4,6 @@ package io.idempotent.it.bench;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -12,14 +11,12 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
 import io.idempotent.it.PayaraMicro;
-import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Jars;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
@@ -27,9 +24,8 @@ import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** Measures what exact replay costs a first request behind a CORS filter, with three WARs in one Payara Micro on PostgreSQL. */
+/** Measures what exact replay costs a first request behind a CORS filter, with two WARs in one Payara Micro on PostgreSQL. */
 final class CorsPart implements Part {
-    /** The time is fixed, because {@link Load#untilCompiled} cannot see the server's JIT compiler. */
     private static final int WARM_UP_SECONDS = 90;
 
     private static final int ROUNDS = 45;
@@ -52,12 +48,8 @@ final class CorsPart implements Part {
 
     /** The settings of one deployment, and how often a request must update its record under them. */
     private enum Variant {
-        BASELINE("defaults 1.1", 1, "idempotent.defaults=1.1"),
-        UNDECLARED("defaults " + DefaultsLevel.NEWEST, 2, ""),
-        DECLARED(
-                "defaults " + DefaultsLevel.NEWEST + ", filter declared repeatable",
-                1,
-                "idempotent.http.repeatable-providers=" + CorsApplication.CorsFilter.class.getCanonicalName());
+        UNDECLARED("undeclared filter", 2, ""),
+        DECLARED("declared filter", 1, "idempotent.http.repeatable-providers=" + CorsFilter.class.getCanonicalName());
 
         private final String label;
         private final int updates;
@@ -79,7 +71,6 @@ final class CorsPart implements Part {
     }
 
     private final Map<Variant, String> databases = new EnumMap<>(Variant.class);
-    private final Map<Variant, Way> ways = new EnumMap<>(Variant.class);
 
     @Override
     public void run(Setting setting) throws Exception {
@@ -87,11 +78,16 @@ final class CorsPart implements Part {
         Grid ratios = new Grid();
         try (PostgresUnderTest postgres = new PostgresUnderTest()) {
             try (PayaraMicro server = PayaraMicro.startForBenchmark(
-                    directory, packWars(postgres, directory), Variant.BASELINE.payments(), Map.of())) {
-                connect(server);
-                warmUp(postgres, setting.length());
-                compareWithBaseline(postgres, setting.length())
-                        .forEach((variant, ratio) -> ratios.add(variant.label, "Payara Micro and PostgreSQL", ratio));
+                    directory, packWars(postgres, directory), Variant.DECLARED.payments(), Map.of())) {
+                HttpRivals rivals = connect(server, postgres);
+                rivals.warmUp(
+                        Selection.callers(), Duration.ofSeconds(setting.length().inProportion(WARM_UP_SECONDS)));
+                Map<String, Series> rates = rivals.rates(
+                        Load.of(Selection.callers(), SLICE), setting.length().inProportion(ROUNDS));
+                ratios.add(
+                        Variant.UNDECLARED.label,
+                        "Payara Micro and PostgreSQL",
+                        rates.get(Variant.UNDECLARED.label).over(rates.get(Variant.DECLARED.label)));
             }
             for (Variant variant : Variant.values()) {
                 checkUpdates(postgres, variant);
@@ -99,7 +95,7 @@ final class CorsPart implements Part {
         }
         ratios.publish(
                 setting.report(),
-                "First requests behind a CORS filter, compared with defaults 1.1, with " + Selection.callers()
+                "First requests behind a CORS filter, compared with a repeatable one, with " + Selection.callers()
                         + " callers");
     }
 
@@ -112,96 +108,35 @@ final class CorsPart implements Part {
             databases.put(variant, database);
             String url = postgres.url(postgres.port(), database);
             WebArchive archive = TestArchives.war(
-                            Libraries.own(), "idempotent.datasource=" + CorsApplication.DATASOURCE, variant.settings)
-                    .addClass(CorsApplication.class)
-                    .setWebXML(new StringAsset(WEB_XML.formatted(CorsApplication.DATASOURCE, url)));
+                            Libraries.own(), "idempotent.datasource=" + PaymentApplication.DATASOURCE, variant.settings)
+                    .addClasses(PaymentApplication.class, CorsFilter.class)
+                    .setWebXML(new StringAsset(WEB_XML.formatted(PaymentApplication.DATASOURCE, url)));
             Path war = TestArchives.write(archive, directory.resolve(variant.contextRoot() + ".war"));
             switches.addAll(List.of("--deploy", war.toString()));
         }
         return switches;
     }
 
-    private void connect(PayaraMicro server) {
-        HttpClient client =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private HttpRivals connect(PayaraMicro server, PostgresUnderTest postgres) {
+        HttpRivals rivals = new HttpRivals(postgres);
         for (Variant variant : Variant.values()) {
-            String payments = variant.payments();
-            server.await(payments);
-            URI order = server.address().resolve(payments + "/SO-7");
-            ways.put(variant, Way.first(variant.label, key -> pay(client, order, key)));
+            server.await(variant.payments());
+            URI order = server.address().resolve(variant.payments() + "/SO-7");
+            rivals.add(variant.label, databases.get(variant), key -> {
+                HttpResponse<String> response = rivals.post(HttpRequest.newBuilder(order)
+                        .header("Idempotency-Key", key)
+                        .header("Origin", CorsFilter.ORIGIN));
+                if (response.headers().firstValue("Access-Control-Allow-Origin").isEmpty()) {
+                    throw new IllegalStateException(response + " has not passed the CORS filter");
+                }
+            });
         }
-    }
-
-    private static void pay(HttpClient client, URI order, String key) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(order)
-                .timeout(Load.REQUEST_TIMEOUT)
-                .header("Idempotency-Key", key)
-                .header("Origin", CorsApplication.ORIGIN)
-                .POST(HttpRequest.BodyPublishers.noBody())
-                .build();
-        HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
-        if (response.statusCode() != 200) {
-            throw new IllegalStateException(response + ": " + response.body());
-        }
-        if (response.headers().firstValue("Access-Control-Allow-Origin").isEmpty()) {
-            throw new IllegalStateException(response + " has not passed the CORS filter");
-        }
-    }
-
-    /** Each WAR has its own copy of the library's classes, so each gets the same number of requests. */
-    private void warmUp(PostgresUnderTest postgres, Length length) throws Exception {
-        List<Way> all = List.copyOf(ways.values());
-        Load load = Load.of(
-                Selection.callers(),
-                Duration.ofSeconds(length.inProportion(WARM_UP_SECONDS)).dividedBy(2));
-        for (int half = 0; half < 2; half++) {
-            load.run((caller, number) ->
-                    all.get((int) (number % all.size())).work().call(caller, number));
-            for (String database : databases.values()) {
-                postgres.analyze(database);
-            }
-        }
-    }
-
-    /**
-     * Measures every WAR in each round, in rotating order. The JIT compiler is still at work during the rounds, so a WAR
-     * that got more requests than the others would become faster.
-     */
-    private Map<Variant, Series> compareWithBaseline(PostgresUnderTest postgres, Length length) throws Exception {
-        Map<Variant, Series> ratios = new EnumMap<>(Variant.class);
-        List<Variant> order = new ArrayList<>(List.of(Variant.values()));
-        for (int round = 0; round < Math.max(order.size(), length.inProportion(ROUNDS)); round++) {
-            Map<Variant, Double> rates = new EnumMap<>(Variant.class);
-            for (Variant variant : order) {
-                rates.put(variant, slice(postgres, variant));
-            }
-            double baseline = rates.remove(Variant.BASELINE);
-            rates.forEach((variant, rate) -> ratios.computeIfAbsent(variant, any -> new Series(new ArrayList<>()))
-                    .values()
-                    .add(rate / baseline));
-            Collections.rotate(order, 1);
-        }
-        return ratios;
-    }
-
-    /** Returns the requests per second in one more slice. */
-    private double slice(PostgresUnderTest postgres, Variant variant) throws Exception {
-        return ways.get(variant)
-                .measure(() -> payments(postgres, variant), Load.of(Selection.callers(), SLICE))
-                .perSecond();
-    }
-
-    private long payments(PostgresUnderTest postgres, Variant variant) {
-        try {
-            return postgres.number(databases.get(variant), "SELECT count(*) FROM ledger");
-        } catch (SQLException failure) {
-            throw new IllegalStateException(failure);
-        }
+        return rivals;
     }
 
     /** Fails unless exactly the undeclared filter has cost one more UPDATE for each request. */
     private void checkUpdates(PostgresUnderTest postgres, Variant variant) throws Exception {
-        long payments = payments(postgres, variant);
+        long payments = postgres.number(databases.get(variant), "SELECT count(*) FROM ledger");
         long updates = postgres.updatedRecords(databases.get(variant));
         String found = variant.label + ": " + updates + " updates of records in " + payments + " requests";
         System.out.println("  " + found);

@@ -28,7 +28,7 @@ import io.agroal.narayana.NarayanaTransactionIntegration;
 
 /** A database server that flushes every commit, and what it has spent so far. */
 abstract sealed class DatabaseUnderTest implements AutoCloseable permits PostgresUnderTest, InnoDbUnderTest {
-    private static final int CONNECTIONS = Selection.callers() + 4;
+    private static final int CONNECTIONS = Selection.connections();
 
     /** CPU microseconds of the server and of this process. */
     record Cpu(long server, long client) {}

@@ -73,11 +73,11 @@ final class FrontPart implements Part {
     private record Rivals(Setting setting, DatabaseUnderTest server, Ledger front, Ledger alone, Grid ratios) {
         void compare(Way with, Way without) throws Exception {
             Load warm = Load.of(Selection.callers(), Duration.ofMillis(500));
-            Load.untilCompiled(() ->
-                    new Meter(server, front, with, warm).slice() + new Meter(server, alone, without, warm).slice());
+            Load.untilCompiled(() -> new Meter(server, front::runs, with, warm).slice()
+                    + new Meter(server, alone::runs, without, warm).slice());
             Load load = Load.of(Selection.callers(), Rounds.SLICE);
-            Meter first = new Meter(server, front, with, load);
-            Meter second = new Meter(server, alone, without, load);
+            Meter first = new Meter(server, front::runs, with, load);
+            Meter second = new Meter(server, alone::runs, without, load);
             ratios.add(with.name(), server.name(), Rounds.ratio(setting.length(), first::slice, second::slice));
             setting.report().costs(server.name(), first, second);
         }

@@ -17,6 +17,7 @@ final class InboxApplications implements AutoCloseable {
     private enum Kind {
         USUAL,
         OTHER_SETTINGS,
+        GROUPED,
         XA,
         ORDERS
     }
@@ -32,23 +33,30 @@ final class InboxApplications implements AutoCloseable {
         this.database = database;
     }
 
-    /** Returns no pairs for an XA row on PostgreSQL, where the library sends the same statements on every pool. */
+    /** Returns no pairs for an XA row on PostgreSQL, where the library sends the same statements on every pool, nor for DBOS elsewhere. */
     List<InboxRows.Pair> pairs(String row) throws Exception {
         Kind kind = switch (row) {
             case "auto-commit", "itemwise" -> Kind.OTHER_SETTINGS;
             case "xa-joined", "xa-batch" -> Kind.XA;
+            case "grouped" -> Kind.GROUPED;
             case "order" -> Kind.ORDERS;
             default -> Kind.USUAL;
         };
-        if (kind == Kind.XA && !(server instanceof InnoDbUnderTest)) {
+        if (server instanceof InnoDbUnderTest ? row.equals("dbos") : kind == Kind.XA) {
             return List.of();
         }
+        return kind == Kind.GROUPED
+                ? rows(kind).groupedBeside(rows(Kind.USUAL))
+                : rows(kind).pairs(row);
+    }
+
+    private InboxRows rows(Kind kind) throws SQLException {
         InboxRows rows = started.get(kind);
         if (rows == null) {
             rows = new InboxRows(start(kind));
             started.put(kind, rows);
         }
-        return rows.pairs(row);
+        return rows;
     }
 
     private DurableApplication start(Kind kind) throws SQLException {
@@ -58,7 +66,11 @@ final class InboxApplications implements AutoCloseable {
         return new DurableApplication(
                 server.inboxSql(),
                 pool,
-                kind == Kind.OTHER_SETTINGS ? OTHER_SETTINGS : Map.of(),
+                switch (kind) {
+                    case OTHER_SETTINGS -> OTHER_SETTINGS;
+                    case GROUPED -> Map.of("idempotent.sql.group-reservations", "true");
+                    default -> Map.of();
+                },
                 kind == Kind.ORDERS ? Workload.ORDER : Workload.ONE_INSERT);
     }
 

@@ -73,13 +73,14 @@ final class InboxPart implements Part {
     }
 
     private void compare(Setting setting, DatabaseUnderTest server, InboxRows.Pair pair) throws Exception {
-        Load load = Load.of(Selection.callers(), Rounds.SLICE);
-        Meter library = new Meter(server, pair.ledger(), pair.library(), load);
-        Meter rival = new Meter(server, pair.ledger(), pair.rival(), load);
+        // The callers of a slice start together, which favours groups. So more callers get a longer slice.
+        Load load = Load.of(Selection.callers(), Rounds.SLICE.multipliedBy(Math.max(1, Selection.callers() / 8)));
+        Meter library = new Meter(server, pair.executions(), pair.library(), load);
+        Meter rival = new Meter(server, pair.executions(), pair.rival(), load);
         // More callers take other branches, for which the JIT compiler starts again.
         Load halfSecond = Load.of(Selection.callers(), Duration.ofMillis(500));
-        Load.untilCompiled(() -> new Meter(server, pair.ledger(), pair.library(), halfSecond).slice()
-                + new Meter(server, pair.ledger(), pair.rival(), halfSecond).slice());
+        Load.untilCompiled(() -> new Meter(server, pair.executions(), pair.library(), halfSecond).slice()
+                + new Meter(server, pair.executions(), pair.rival(), halfSecond).slice());
         ratiosByRival
                 .computeIfAbsent(pair.rival().name(), any -> new Grid())
                 .add(

@@ -5,6 +5,11 @@ package io.idempotent.it.bench;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** What {@link InboxPart} compares. The library compares a payload wherever its rival does. */
@@ -22,6 +27,7 @@ final class InboxRows implements AutoCloseable {
             "xa-joined",
             "xa-batch",
             "reserved-duplicate",
+            "grouped",
             "unguarded",
             "dbos");
 
@@ -35,10 +41,12 @@ final class InboxRows implements AutoCloseable {
     private final ComparingLedger comparing;
     private final Inbox bare;
     private final CompleteInbox complete;
+    private final Queue<String> finishedKeys = new ConcurrentLinkedQueue<>();
+    private final LongAdder duplicates = new LongAdder();
     private final List<DbosLedger> started = new ArrayList<>();
 
     /** The library's name is that of a row in the report, and the rival's that of its table. */
-    record Pair(Way library, Way rival, Ledger ledger) {}
+    record Pair(Way library, Way rival, LongSupplier executions) {}
 
     private interface Kind {
         Way of(String name, Way.Call call) throws Exception;
@@ -96,6 +104,40 @@ final class InboxRows implements AutoCloseable {
                 .toList();
     }
 
+    /** Compares this application, which groups its reservations, with the inbox and with one that does not. */
+    List<Pair> groupedBeside(InboxRows ungrouped) {
+        String rival = "ungrouped calls";
+        Way grouped = Way.first("grouped", this::reserve);
+        LongSupplier both = () -> executions() + ungrouped.executions();
+        return List.of(
+                pair(grouped, Way.first(COMPLETE, this::completePlaceholder)),
+                new Pair(grouped, Way.first(rival, ungrouped::reserve), both),
+                new Pair(
+                        Way.first("grouped, with one duplicate in ten", key -> reserveOrRepeat(key, ungrouped)),
+                        Way.first(rival, key -> ungrouped.reserveOrRepeat(key, this)),
+                        () -> both.getAsLong() + duplicates.sum() + ungrouped.duplicates.sum()));
+    }
+
+    private void reserve(String key) throws SQLException {
+        comparing.reservedWithResult(key, PAYLOAD);
+    }
+
+    /** Repeats keys of the other node, because a key that this node remembers would not enter a group. */
+    private void reserveOrRepeat(String key, InboxRows otherNode) throws SQLException {
+        String repeated = ThreadLocalRandom.current().nextInt(10) == 0 ? otherNode.finishedKeys.poll() : null;
+        if (repeated == null) {
+            reserve(key);
+            finishedKeys.add(key);
+        } else {
+            reserve(repeated);
+            duplicates.increment();
+        }
+    }
+
+    private long executions() {
+        return application.bean(Ledger.class).runs();
+    }
+
     private List<Pair> joined(String name) {
         TransactionalCaller caller = application.bean(TransactionalCaller.class);
         return List.of(pair(
@@ -128,7 +170,7 @@ final class InboxRows implements AutoCloseable {
     }
 
     private Pair pair(Way ofLibrary, Way rival) {
-        return new Pair(ofLibrary, rival, application.bean(Ledger.class));
+        return new Pair(ofLibrary, rival, this::executions);
     }
 
     private List<Pair> reservedBeside(String name, Way.Call rival) {

@@ -13,7 +13,7 @@ import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 /** PostgreSQL with the durability and the memory of a small production server. */
 final class PostgresUnderTest extends DatabaseUnderTest {
-    static final Inbox.Sql INBOX_SQL = new Inbox.Sql(
+    private static final Inbox.Sql INBOX_SQL = new Inbox.Sql(
             List.of(
                     "CREATE TABLE ledger (id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY)",
                     "CREATE TABLE inbox (id TEXT PRIMARY KEY, received TIMESTAMPTZ DEFAULT now(), result BYTEA)",

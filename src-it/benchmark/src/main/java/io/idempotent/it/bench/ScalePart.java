@@ -79,7 +79,10 @@ final class ScalePart implements Part {
 
     private static Meter meter(PostgresUnderTest server, String name, DurableApplication application, Duration slice) {
         return new Meter(
-                server, application.bean(Ledger.class), calls(name, application), Load.of(Selection.callers(), slice));
+                server,
+                application.bean(Ledger.class)::runs,
+                calls(name, application),
+                Load.of(Selection.callers(), slice));
     }
 
     private static Way calls(String name, DurableApplication application) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 /** What the command line asks to measure. Maven passes an option that is not set as an empty string. */
 final class Selection {
     /** The parts whose figures the manual publishes. */
-    private static final String PUBLISHED = "inbox,async-commit,scale,redis,front,cors,releases,memory";
+    private static final String PUBLISHED = "inbox,async-commit,scale,redis,front,cors,server,memory";
 
     private Selection() {}
 
@@ -36,11 +36,15 @@ final class Selection {
     }
 
     private static List<String> databases(List<String> known) {
-        return names("bench.database", option("bench.row").isPresent() ? known.get(0) : String.join(",", known), known);
+        return names("bench.database", String.join(",", known), known);
     }
 
     static int callers() {
         return option("bench.callers").map(Integer::parseInt).orElse(8);
+    }
+
+    static int connections() {
+        return option("bench.connections").map(Integer::parseInt).orElse(callers() + 4);
     }
 
     /** What a proxy adds to each round trip to the database. */

@@ -62,6 +62,14 @@ record Way(String name, int messages, int runs, Load.Work work) {
         });
     }
 
+    Way timed(Latencies latencies) {
+        return new Way(name, messages, runs, (caller, number) -> {
+            long begin = System.nanoTime();
+            work.call(caller, number);
+            latencies.add(System.nanoTime() - begin);
+        });
+    }
+
     /** Fails if the work ran twice for a key, or not at all. */
     Load.Done measure(LongSupplier executions, Load load) throws Exception {
         long before = executions.getAsLong();

@@ -65,21 +65,22 @@ final class Cluster implements AutoCloseable {
                     directory,
                     Overlay.database(directory));
             return List.of(
-                    opened(Node.start("a", installed, environment())),
-                    opened(Node.start("b", installed, environment())));
+                    opened(Node.start("a", installed, environment(true))),
+                    opened(Node.start("b", installed, environment(false))));
         } catch (RuntimeException failed) {
             close();
             throw failed;
         }
     }
 
-    private Map<String, String> environment() {
+    private Map<String, String> environment(boolean groupsReservations) {
         return Map.ofEntries(
                 entry("CRASH_GATEKEEPER", gatekeeper.address()),
                 entry("CRASH_DATABASE", databaseUrl()),
                 entry("CRASH_REDIS", redis.address()),
                 entry("SAMPLE_DATASOURCE", Overlay.DATABASE),
                 entry("IDEMPOTENT_DATASOURCE", Overlay.DATABASE),
+                entry("IDEMPOTENT_SQL_GROUP_RESERVATIONS", String.valueOf(groupsReservations)),
                 entry("IDEMPOTENT_LEASE", LEASE),
                 entry("IDEMPOTENT_RECONCILE_INTERVAL", RECONCILE_INTERVAL),
                 entry("IDEMPOTENT_RECONCILE_TURN", RECONCILE_TURN));
@@ -97,6 +98,7 @@ final class Cluster implements AutoCloseable {
         return gatekeeper;
     }
 
+    /** Returns the node that groups its reservations. */
     Node a() {
         return nodes.get(0);
     }

@@ -68,7 +68,6 @@ class CrashIT {
     static Stream<Arguments> kills() {
         return Stream.of(
                         oneKill("callbacks", Point.AFTER_REDIS_ACQUIRE),
-                        oneKill("callbacks", Point.AFTER_RESERVATION),
                         oneKill("callbacks", Point.BEFORE_RESPONSE),
                         oneKill("joined/callbacks", Point.BEFORE_COMMIT, Point.AFTER_COMMIT),
                         oneKill("claimed/callbacks", Point.BEFORE_COMMIT, Point.AFTER_COMMIT),
@@ -92,6 +91,26 @@ class CrashIT {
     private static Stream<Arguments> oneKill(String resource, Point... points) {
         return Soak.length(Stream.of(List.of(points)), Stream.of(points).map(List::of))
                 .map(held -> Arguments.of(resource, held));
+    }
+
+    @Test
+    void nodeKilledAfterSingleReservations_leavesNothingDoubledAndNothingLost() throws Exception {
+        assertRight(round(
+                cluster.b(),
+                "kill -9 of a node " + Point.AFTER_RESERVATION,
+                CommitPointVariant.AS_IT_IS,
+                callbacks(),
+                round -> round.killNodeAt(List.of(Point.AFTER_RESERVATION))));
+    }
+
+    @Test
+    void nodeKilledAroundAGroupCommit_leavesNothingDoubledAndNothingLost() throws Exception {
+        assertRight(round(
+                cluster.a(),
+                "kill -9 of a node " + List.of(Point.BEFORE_GROUP_COMMIT, Point.AFTER_GROUP_COMMIT),
+                CommitPointVariant.AS_IT_IS,
+                new Traffic.Plan("callbacks", nextChannel(), 4 * NOTIFICATIONS, TIMES),
+                Round::killNodeWithGroups));
     }
 
     @Test
@@ -171,9 +190,13 @@ class CrashIT {
     }
 
     private Row round(String point, CommitPointVariant variant, Traffic.Plan plan, Round.Fault fault) throws Exception {
+        return round(rounds % 2 == 0 ? cluster.a() : cluster.b(), point, variant, plan, fault);
+    }
+
+    private Row round(Node victim, String point, CommitPointVariant variant, Traffic.Plan plan, Round.Fault fault)
+            throws Exception {
         assumeTrue(isWanted(variant), "crash.variant names another one");
         cluster.gatekeeper().breakBy(variant);
-        Node victim = rounds % 2 == 0 ? cluster.a() : cluster.b();
         Row row = Round.play(cluster, victim, plan, fault).row(point, variant);
         report.add(row);
         return row;

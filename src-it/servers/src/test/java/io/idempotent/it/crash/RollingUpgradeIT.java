@@ -11,6 +11,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,9 +51,21 @@ class RollingUpgradeIT {
     private static final String COLUMNS = "SELECT table_name || '.' || column_name FROM information_schema.columns"
             + " WHERE table_name LIKE 'idempotency%'";
 
+    /** This trigger notes each insert of several rows. It also delays every insert, as a distant database would. */
+    private static final String RECORD_GROUPS = """
+            CREATE TABLE grouped (operation TEXT);
+            CREATE FUNCTION record_group() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+              INSERT INTO grouped SELECT operation FROM added WHERE (SELECT COUNT(*) FROM added) > 1;
+              PERFORM pg_sleep(0.06);
+              RETURN NULL;
+            END $$;
+            CREATE TRIGGER record_group AFTER INSERT ON idempotency_reservation REFERENCING NEW TABLE AS added
+              FOR EACH STATEMENT EXECUTE FUNCTION record_group()""";
+
     private final Path directory = Path.of(System.getProperty("crash.directory") + "-upgrade");
     private final Shoppers shoppers = new Shoppers();
     private final List<Node> nodes = new ArrayList<>();
+    private final Map<String, String> settings = new HashMap<>();
     private EmbeddedPostgres database;
     private RedisProcess redis;
 
@@ -63,9 +76,13 @@ class RollingUpgradeIT {
         database = EmbeddedPostgres.builder()
                 .setPGStartupWait(ReplicatedDatabase.LIMIT)
                 .start();
+        execute("CREATE TABLE booking (payment VARCHAR(40) NOT NULL, entry VARCHAR(40) NOT NULL)");
+    }
+
+    private void execute(String sql) throws SQLException {
         try (Connection connection = database.getPostgresDatabase().getConnection();
                 Statement statement = connection.createStatement()) {
-            statement.execute("CREATE TABLE booking (payment VARCHAR(40) NOT NULL, entry VARCHAR(40) NOT NULL)");
+            statement.execute(sql);
         }
     }
 
@@ -119,15 +136,36 @@ class RollingUpgradeIT {
     }
 
     @Test
-    void lastReleaseAndCurrentNode_agreeAtTheNewestLevel() throws Exception {
+    void upgradeFromTheLastRelease_withGroupsNodeByNode_keepsOneEffectPerKey() throws Exception {
         Node old = start("1.3.0", Overlay.shop(Libraries.of(Release.named("1.3.0"))), DefaultsLevel.NEWEST);
         Node current = startWhileServing(old, DefaultsLevel.NEWEST);
-
         firstAtOneThenAtTheOther(old, current);
         firstAtOneThenAtTheOther(current, old);
-        serveTogether();
+        execute(RECORD_GROUPS);
+        assertThat(groupedOperationsInARush(old, current)).isEmpty();
 
+        settings.put("IDEMPOTENT_SQL_GROUP_RESERVATIONS", "true");
+        current.close();
+        Node first = startWhileServing(old, DefaultsLevel.NEWEST);
+        assertThat(groupedOperationsInARush(first, old)).isNotEmpty();
+
+        old.close();
+        Node second = startWhileServing(first, DefaultsLevel.NEWEST);
+        assertThat(groupedOperationsInARush(second)).isNotEmpty();
+        assertThat(groupedOperationsInARush(first, second))
+                .as("Parameter keys, header keys and tokens take part")
+                .hasSize(3);
+
+        redis.command("FLUSHALL");
+        shoppers.rush(placed(), second);
         assertOneEffectAndOneResponseEach();
+    }
+
+    /** Sends new orders to all these nodes at once, and returns the operations whose rows a group has inserted. */
+    private List<String> groupedOperationsInARush(Node... serving) throws Exception {
+        execute("DELETE FROM grouped");
+        shoppers.rush(shoppers.newOrders(5 * ORDERS_OF_EACH_KIND, serving[0]), serving);
+        return strings("SELECT DISTINCT operation FROM grouped");
     }
 
     /** Under a key expression, a record of the other node may count as another caller's, but never runs again. */
@@ -222,7 +260,8 @@ class RollingUpgradeIT {
     /** The current node migrates the tables while the old one is writing to them. */
     private Node startWhileServing(Node old, String level) throws Exception {
         WebArchive war = Overlay.shop(Libraries.own());
-        CompletableFuture<Node> current = CompletableFuture.supplyAsync(() -> start("current", war, level));
+        CompletableFuture<Node> current =
+                CompletableFuture.supplyAsync(() -> start("current-" + nodes.size(), war, level));
         try {
             while (!current.isDone()) {
                 shoppers.place(shoppers.newOrders(1, old), old);
@@ -311,26 +350,24 @@ class RollingUpgradeIT {
                 "api/payments",
                 directory,
                 Overlay.plainDatabase(directory.resolve(name + "-postboot.txt"), database.getPort()));
-        Node node = Node.start(
-                name,
-                installed,
-                Map.of(
-                        "IDEMPOTENT_DEFAULTS",
-                        level,
-                        "IDEMPOTENT_HTTP_REPEATABLE_PROVIDERS",
-                        OrdinaryFilters.DeclaredCors.class.getName(),
-                        "IDEMPOTENT_DATASOURCE",
-                        ShopApplication.DATASOURCE,
-                        "IDEMPOTENT_REDIS_ADDRESS",
-                        redis.address(),
-                        "IDEMPOTENT_REDIS_TIMEOUT",
-                        "PT10S",
-                        "IDEMPOTENT_REDIS_MAX_DURABLE_TIMEOUT",
-                        "PT10S",
-                        "IDEMPOTENT_HTTP_ALLOW_ANONYMOUS",
-                        "true",
-                        "IDEMPOTENT_HTTP_TOKEN_PER_MINUTE",
-                        "1000000"));
+        settings.putAll(Map.of(
+                "IDEMPOTENT_DEFAULTS",
+                level,
+                "IDEMPOTENT_HTTP_REPEATABLE_PROVIDERS",
+                OrdinaryFilters.DeclaredCors.class.getName(),
+                "IDEMPOTENT_DATASOURCE",
+                ShopApplication.DATASOURCE,
+                "IDEMPOTENT_REDIS_ADDRESS",
+                redis.address(),
+                "IDEMPOTENT_REDIS_TIMEOUT",
+                "PT10S",
+                "IDEMPOTENT_REDIS_MAX_DURABLE_TIMEOUT",
+                "PT10S",
+                "IDEMPOTENT_HTTP_ALLOW_ANONYMOUS",
+                "true",
+                "IDEMPOTENT_HTTP_TOKEN_PER_MINUTE",
+                "1000000"));
+        Node node = Node.start(name, installed, settings);
         nodes.add(node);
         return node;
     }

@@ -100,6 +100,18 @@ final class Round {
         kill(victim);
     }
 
+    /** Kills the node while one group has committed and another has not. Held reservations make the others queue up. */
+    void killNodeWithGroups() throws InterruptedException {
+        Gatekeeper gatekeeper = cluster.gatekeeper();
+        gatekeeper.set(new Trap.Condition(here(), Point.AFTER_RESERVATION, LET, HELD));
+        Trap uncommitted = gatekeeper.set(new Trap.Condition(here(), Point.BEFORE_GROUP_COMMIT, 0, 1));
+        Trap committed = gatekeeper.set(new Trap.Condition(here(), Point.AFTER_GROUP_COMMIT, 0, 1));
+        traffic.begin(6 * Traffic.AT_ONCE);
+        uncommitted.awaitFull();
+        committed.awaitFull();
+        kill(victim);
+    }
+
     /** The method takes so long that its lease is renewed, and the renewal is not committed. */
     void killNodeDuringARenewal() throws InterruptedException {
         heldAt(Point.IN_METHOD);

@@ -42,6 +42,7 @@ final class Shoppers implements AutoCloseable {
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final ExecutorService senders = Executors.newFixedThreadPool(AT_ONCE);
+    private final ExecutorService crowd = Executors.newFixedThreadPool(6 * AT_ONCE);
     private final Map<Order, Set<Reply>> replies = new ConcurrentHashMap<>();
     private int orders;
 
@@ -90,13 +91,22 @@ final class Shoppers implements AutoCloseable {
 
     /** Sends each order to all of these nodes at once, and returns when all have succeeded. */
     void place(List<Order> placed, Node... nodes) throws Exception {
+        place(senders, placed, nodes);
+    }
+
+    /** Does the same with the many clients of a flash sale. */
+    void rush(List<Order> placed, Node... nodes) throws Exception {
+        place(crowd, placed, nodes);
+    }
+
+    private void place(ExecutorService clients, List<Order> placed, Node... nodes) throws Exception {
         List<Callable<Void>> requests = new ArrayList<>();
         for (Order order : placed) {
             for (Node node : nodes) {
                 requests.add(() -> place(order, node));
             }
         }
-        for (Future<Void> request : senders.invokeAll(requests)) {
+        for (Future<Void> request : clients.invokeAll(requests)) {
             request.get();
         }
     }
@@ -178,5 +188,6 @@ final class Shoppers implements AutoCloseable {
     @Override
     public void close() {
         senders.shutdownNow();
+        crowd.shutdownNow();
     }
 }

@@ -6,6 +6,8 @@ package io.idempotent.it.crash.node;
 public enum Point {
     AFTER_REDIS_ACQUIRE("after the Redis acquire"),
     AFTER_RESERVATION("after the reservation's commit"),
+    BEFORE_GROUP_COMMIT("before a group's commit"),
+    AFTER_GROUP_COMMIT("after a group's commit"),
     IN_METHOD("inside the method"),
     BEFORE_COMMIT_POINT("before the commit point's statement"),
     BEFORE_COMMIT("before COMMIT"),

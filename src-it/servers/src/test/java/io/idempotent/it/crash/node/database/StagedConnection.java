@@ -92,6 +92,9 @@ final class StagedConnection extends Passing<Connection> {
     }
 
     private static void beforeCommit(Set<Wording> transaction) {
+        if (transaction.contains(Wording.RESERVE_GROUP)) {
+            Gate.pass(Point.BEFORE_GROUP_COMMIT);
+        }
         if (transaction.contains(Wording.COMMIT_POINT)) {
             Gate.pass(Point.BEFORE_COMMIT);
         }
@@ -101,6 +104,9 @@ final class StagedConnection extends Passing<Connection> {
     }
 
     private void afterCommit(Set<Wording> transaction) throws SQLException {
+        if (transaction.contains(Wording.RESERVE_GROUP)) {
+            Gate.pass(Point.AFTER_GROUP_COMMIT);
+        }
         if (transaction.contains(Wording.RESERVE) || transaction.contains(Wording.TAKE_OVER)) {
             Gate.pass(Point.AFTER_RESERVATION);
         }

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 
 /** The statements that tell where a transaction is, known by how they begin, without the schema of their tables. */
 enum Wording {
+    RESERVE_GROUP("INSERT INTO IDEMPOTENCY_RESERVATION \\(.* AS SHORT_WAIT"),
     RESERVE("INSERT INTO IDEMPOTENCY_RESERVATION \\("),
     TAKE_OVER("UPDATE IDEMPOTENCY_RESERVATION SET OWNER"),
     /** A released node sends the upsert, and this one the UPDATE. */

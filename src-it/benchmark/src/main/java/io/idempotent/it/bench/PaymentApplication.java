@@ -17,20 +17,15 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.container.ContainerRequestContext;
-import jakarta.ws.rs.container.ContainerResponseContext;
-import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.Application;
-import jakarta.ws.rs.ext.Provider;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 
-/** The application that {@link CorsPart} deploys: the README's endpoint behind a CORS filter. */
+/** The application that the benchmark deploys: the README's endpoint, also with a token and without a key. */
 @ApplicationPath("api")
-public class CorsApplication extends Application {
+public class PaymentApplication extends Application {
     static final String DATASOURCE = "java:app/jdbc/payments";
-    static final String ORIGIN = "https://shop.example";
 
     /** The body of a response. */
     public record Receipt(String order, String number) {}
@@ -56,23 +51,32 @@ public class CorsApplication extends Application {
         @Transactional
         @Idempotent(name = "pay", type = KeyType.HEADER)
         public Receipt pay(@PathParam("order") String order) throws SQLException {
+            return book(order);
+        }
+
+        @POST
+        @Path("{order}/token")
+        @Produces("application/json")
+        @Transactional
+        @Idempotent(name = "pay-by-form", type = KeyType.TOKEN)
+        public Receipt payWithToken(@PathParam("order") String order) throws SQLException {
+            return book(order);
+        }
+
+        @POST
+        @Path("{order}/plain")
+        @Produces("application/json")
+        @Transactional
+        public Receipt payWithoutKey(@PathParam("order") String order) throws SQLException {
+            return book(order);
+        }
+
+        private Receipt book(String order) throws SQLException {
             try (Connection connection = database.getConnection();
                     PreparedStatement insert = connection.prepareStatement("INSERT INTO ledger DEFAULT VALUES")) {
                 insert.executeUpdate();
             }
             return new Receipt(order, UUID.randomUUID().toString());
-        }
-    }
-
-    /** Allows one origin, and only adds headers. */
-    @Provider
-    public static class CorsFilter implements ContainerResponseFilter {
-        @Override
-        public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-            response.getHeaders().add("Vary", "Origin");
-            if (ORIGIN.equals(request.getHeaderString("Origin"))) {
-                response.getHeaders().putSingle("Access-Control-Allow-Origin", ORIGIN);
-            }
         }
     }
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.sql;
+package io.idempotent.internal.store;
 
 import java.time.Duration;
 
@@ -19,7 +19,7 @@ public final class RetentionMargin {
         return retention.plus(of(retention));
     }
 
-    static Duration of(Duration retention) {
+    public static Duration of(Duration retention) {
         return Duration.ofMillis(Math.min(retention.toMillis() / SHARE, MAX_MILLIS));
     }
 }
