@@ -32,17 +32,6 @@ public final class Drivers {
     private final HttpDriver http;
     private final Supplier<BatchDriver> batches;
 
-    /** Creates the drivers for an application that serves no HTTP requests. */
-    public Drivers(
-            Supplier<Optional<Transaction>> transactions,
-            Renewals renewals,
-            Waiters waiting,
-            Executor background,
-            LongSupplier ticker,
-            EventPublisher events) {
-        this(transactions, renewals, waiting, background, ticker, events, Optional::empty);
-    }
-
     /**
      * Creates the drivers.
      *

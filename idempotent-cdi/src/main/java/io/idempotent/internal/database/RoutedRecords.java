@@ -5,9 +5,11 @@ package io.idempotent.internal.database;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 import io.idempotent.IdempotencyRecord;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * a subclass appends the database's name to each record's id. This class sends each change to that database.
  */
 public abstract class RoutedRecords implements IdempotencyRecords {
-    protected static final Comparator<IdempotencyRecord> OLDEST_FIRST = Comparator.comparing(IdempotencyRecord::since);
+    private static final Comparator<IdempotencyRecord> OLDEST_FIRST = Comparator.comparing(IdempotencyRecord::since);
 
     /** Applies the function to the records of the database that the id names. It gets the id without that name. */
     protected abstract <T> Optional<T> on(String id, BiFunction<IdempotencyRecords, String, Optional<T>> step);
@@ -109,4 +111,25 @@ public abstract class RoutedRecords implements IdempotencyRecords {
     public boolean erase(String id, String who, String why) {
         return change(id, (records, local) -> records.erase(local, who, why));
     }
+
+    @Override
+    public List<IdempotencyRecord> inDoubt(int most) {
+        return list(records -> records.inDoubt(most), OLDEST_FIRST, most);
+    }
+
+    @Override
+    public List<IdempotencyRecord> running(int most) {
+        return list(records -> records.running(most), OLDEST_FIRST, most);
+    }
+
+    @Override
+    public List<IdempotencyRecord> failed(int most) {
+        return list(records -> records.failed(most), OLDEST_FIRST.reversed(), most);
+    }
+
+    /** Lists records of one database. */
+    protected interface Query extends Function<IdempotencyRecords, List<IdempotencyRecord>> {}
+
+    /** Runs a query on each database, and returns the first records in the given order. */
+    protected abstract List<IdempotencyRecord> list(Query query, Comparator<IdempotencyRecord> order, int most);
 }

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
@@ -54,24 +53,7 @@ public final class DatasourceRecords extends RoutedRecords {
     }
 
     @Override
-    public List<IdempotencyRecord> inDoubt(int most) {
-        return list(records -> records.inDoubt(most), OLDEST_FIRST, most);
-    }
-
-    @Override
-    public List<IdempotencyRecord> running(int most) {
-        return list(records -> records.running(most), OLDEST_FIRST, most);
-    }
-
-    @Override
-    public List<IdempotencyRecord> failed(int most) {
-        return list(records -> records.failed(most), OLDEST_FIRST.reversed(), most);
-    }
-
-    private List<IdempotencyRecord> list(
-            Function<IdempotencyRecords, List<IdempotencyRecord>> query,
-            Comparator<IdempotencyRecord> order,
-            int most) {
+    protected List<IdempotencyRecord> list(Query query, Comparator<IdempotencyRecord> order, int most) {
         List<IdempotencyRecord> all = status.toQuery().stream()
                 .flatMap(each -> query.apply(records(each)).stream().map(found -> in(each, found)))
                 .toList();

@@ -2,14 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.operation;
 
-import java.util.List;
-
 import io.idempotent.Recovery;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.outcome.OutcomeCipher;
 import io.idempotent.internal.outcome.OutcomeFormat;
-import io.idempotent.internal.settings.EncryptionKeys;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.store.LayeredStore;
 import io.idempotent.internal.store.NoRecords;
@@ -42,28 +39,6 @@ public record Operation(
         AsyncCommit asyncCommit,
         TransactionRules rules,
         Warnings warnings) {
-
-    /** Creates an operation with the default transaction rules and without encryption. */
-    public Operation(
-            Definition definition,
-            IdempotencyStore store,
-            OutcomeFormat outcomes,
-            TransactionBoundary transaction,
-            KeyTemplate keys,
-            boolean isAsync,
-            AsyncCommit asyncCommit) {
-        this(
-                definition,
-                store,
-                outcomes,
-                new OutcomeCipher(EncryptionKeys.NONE, new Warnings(definition.name(), List.of())),
-                transaction,
-                keys,
-                isAsync,
-                asyncCommit,
-                TransactionRules.standard(),
-                new Warnings(definition.name(), List.of()));
-    }
 
     /** Returns the operation's name, which must stay stable because it identifies stored records. */
     public String name() {

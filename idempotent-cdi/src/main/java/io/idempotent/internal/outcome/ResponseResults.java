@@ -4,14 +4,13 @@ package io.idempotent.internal.outcome;
 
 import java.lang.reflect.Type;
 import java.util.Optional;
-import java.util.Set;
 
+import io.idempotent.internal.bridge.ForwardingFormat;
 import io.idempotent.internal.result.JsonbResultCodec;
 import io.idempotent.internal.types.DeclaredTypes;
 import io.idempotent.internal.types.UnusableValueException;
 import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.Bytes;
-import io.idempotent.spi.PendingAnswer;
 import io.idempotent.spi.ResultCodec;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param limit the size of the largest response that is stored, in bytes
  */
-public record ResponseResults(AnswerFormat format, int limit) implements AnswerFormat {
+public record ResponseResults(AnswerFormat format, int limit) implements ForwardingFormat {
 
     /**
      * Returns whether the application's own codec can write and read HTTP responses. If it can, the library lets that
@@ -48,30 +47,5 @@ public record ResponseResults(AnswerFormat format, int limit) implements AnswerF
                             + " String or a byte[] within that limit");
         }
         return written;
-    }
-
-    @Override
-    public boolean covers(Type declared) {
-        return format.covers(declared);
-    }
-
-    @Override
-    public PendingAnswer.Kind kind(Object result, Set<Integer> replayStatuses) {
-        return format.kind(result, replayStatuses);
-    }
-
-    @Override
-    public Optional<Object> read(Bytes content) {
-        return format.read(content);
-    }
-
-    @Override
-    public Object ofJson(String json) {
-        return format.ofJson(json);
-    }
-
-    @Override
-    public Object as(Object response, Type declared) {
-        return format.as(response, declared);
     }
 }

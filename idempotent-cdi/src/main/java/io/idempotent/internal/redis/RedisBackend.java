@@ -116,10 +116,6 @@ public final class RedisBackend implements AutoCloseable {
      * Builds the client's configuration. If a Redisson configuration file is set, the file replaces the library's
      * connection settings; the key prefix still applies.
      */
-    static Config config(Settings.Redis settings) {
-        return config(settings, Optional.empty());
-    }
-
     static Config config(Settings.Redis settings, Optional<Integer> connections) {
         Scripts.requirePrefix(settings.keyPrefix());
         Config config = settings.configFile()

@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -31,7 +30,6 @@ import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
 import org.jspecify.annotations.Nullable;
 import org.redisson.api.RedissonClient;
-import org.redisson.client.RedisClient;
 
 /**
  * Stores each record in Redis as one {@link PackedRecord} string. Every method takes one round trip. Records do not
@@ -68,15 +66,7 @@ public final class RedisStore implements IdempotencyStore, RecordCache, JobStore
                 timeout);
     }
 
-    RedisStore(
-            RedissonClient client,
-            Scripts scripts,
-            Duration timeout,
-            BiFunction<RedisClient, String, SharedConnection> opening) {
-        this(new RedisSender(() -> client, Settings.Sharing.ALWAYS, opening), scripts, timeout);
-    }
-
-    private RedisStore(RedisSender sender, Scripts scripts, Duration timeout) {
+    RedisStore(RedisSender sender, Scripts scripts, Duration timeout) {
         this.sender = sender;
         this.scripts = scripts;
         this.timeout = timeout;

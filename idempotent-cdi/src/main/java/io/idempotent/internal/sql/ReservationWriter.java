@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql;
 
-import java.util.stream.Collectors;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
@@ -15,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import io.idempotent.internal.sql.Dialect.Fault;
 import io.idempotent.internal.sql.Session.SqlFunction;
@@ -111,7 +111,9 @@ final class ReservationWriter {
         Map<String, Parameters> rows = new TreeMap<>();
         group.forEach(call -> rows.putIfAbsent(call.reservation.digest().value().hex(), call.newRow()));
         Dialect.GroupInsert statement = database.dialect().groupInsert().orElseThrow();
-        Map<Owner, Insertion> inserted = send(session, group, any -> statement.run(session, List.copyOf(rows.values()))).stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        Map<Owner, Insertion> inserted =
+                send(session, group, any -> statement.run(session, List.copyOf(rows.values()))).stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         LOG.log(
                 System.Logger.Level.DEBUG,
                 () -> "A group of " + group.size() + " calls inserts " + inserted.size() + " rows");

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import io.idempotent.IdempotencyRecord;
@@ -39,21 +38,6 @@ public final class TenantRecords extends RoutedRecords {
                         database.records().find(operation, tenant, caller, key).map(found -> in(owner, found)));
     }
 
-    @Override
-    public List<IdempotencyRecord> inDoubt(int most) {
-        return list(records -> records.inDoubt(most), OLDEST_FIRST, most);
-    }
-
-    @Override
-    public List<IdempotencyRecord> running(int most) {
-        return list(records -> records.running(most), OLDEST_FIRST, most);
-    }
-
-    @Override
-    public List<IdempotencyRecord> failed(int most) {
-        return list(records -> records.failed(most), OLDEST_FIRST.reversed(), most);
-    }
-
     /**
      * Lists the periodic jobs of all tenants' databases. A database also lists the jobs for which it has no record of a
      * run. Such an entry is left out if another database has a record of that job, since the job evidently runs there.
@@ -81,10 +65,8 @@ public final class TenantRecords extends RoutedRecords {
         }
     }
 
-    private List<IdempotencyRecord> list(
-            Function<IdempotencyRecords, List<IdempotencyRecord>> query,
-            Comparator<IdempotencyRecord> order,
-            int most) {
+    @Override
+    protected List<IdempotencyRecord> list(Query query, Comparator<IdempotencyRecord> order, int most) {
         requirePositive(most);
         return databases
                 .fromAll((tenant, database) -> query.apply(database.records()).stream()

@@ -69,7 +69,8 @@ class RenewalLeakTest {
             new Waiters(1, length -> {}, System::nanoTime),
             Runnable::run,
             System::nanoTime,
-            EventPublisher.NONE);
+            EventPublisher.NONE,
+            Optional::empty);
     private final Map<Owner, Stay> staying = new ConcurrentHashMap<>();
     private final RenewedStore store = new RenewedStore(backend.store());
 

@@ -46,7 +46,8 @@ public class LeakTest {
             new Waiters(1, ticker::advance, ticker),
             Runnable::run,
             ticker,
-            EventPublisher.NONE);
+            EventPublisher.NONE,
+            Optional::empty);
     private final Random random = new Random(SEED);
     private final AtomicInteger ran = new AtomicInteger();
 

@@ -55,7 +55,8 @@ public final class StagedApplication {
             new Waiters(4, ticker::advance, ticker),
             task -> backgroundExecutor.execute(task),
             ticker,
-            new EventPublisher(Optional.of(events::add), ticker));
+            new EventPublisher(Optional.of(events::add), ticker),
+            Optional::empty);
 
     public StagedApplication() {
         this.store = new StagedStore(ticker, transactions);
@@ -135,7 +136,7 @@ public final class StagedApplication {
     private static Call with(Call call, TransactionBoundary transaction) {
         Operation operation = call.operation();
         return new Call(
-                new Operation(
+                TestOperations.plain(
                         operation.definition(),
                         operation.store(),
                         operation.outcomes(),
@@ -151,7 +152,7 @@ public final class StagedApplication {
     private static Call async(Call call) {
         Operation operation = call.operation();
         return new Call(
-                new Operation(
+                TestOperations.plain(
                         operation.definition(),
                         operation.store(),
                         operation.outcomes(),

@@ -4,6 +4,7 @@ package io.idempotent.internal.call;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,9 +13,13 @@ import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.operation.AsyncCommit;
 import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.operation.Operation;
+import io.idempotent.internal.operation.TransactionRules;
+import io.idempotent.internal.outcome.OutcomeCipher;
 import io.idempotent.internal.outcome.OutcomeFormat;
+import io.idempotent.internal.settings.EncryptionKeys;
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.internal.settings.SettingsReader;
+import io.idempotent.internal.settings.Warnings;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.testing.DefaultsLevel;
 
@@ -40,7 +45,28 @@ public final class TestOperations {
         Map<String, Object> said = new HashMap<>(members);
         said.put("name", name);
         Definition definition = Definition.ofProgram("a test", said, DEFAULTS, new ArrayList<>());
+        return plain(definition, store, outcomes, transaction, KeyTemplate.none(), false, new AsyncCommit(false));
+    }
+
+    /** Creates an operation with the default transaction rules and without encryption. */
+    public static Operation plain(
+            Definition definition,
+            IdempotencyStore store,
+            OutcomeFormat outcomes,
+            TransactionBoundary transaction,
+            KeyTemplate keys,
+            boolean isAsync,
+            AsyncCommit asyncCommit) {
         return new Operation(
-                definition, store, outcomes, transaction, KeyTemplate.none(), false, new AsyncCommit(false));
+                definition,
+                store,
+                outcomes,
+                new OutcomeCipher(EncryptionKeys.NONE, new Warnings(definition.name(), List.of())),
+                transaction,
+                keys,
+                isAsync,
+                asyncCommit,
+                TransactionRules.standard(),
+                new Warnings(definition.name(), List.of()));
     }
 }

@@ -68,7 +68,8 @@ interface JobNode {
                 new Waiters(1, ticker::advance, ticker),
                 Runnable::run,
                 ticker,
-                EventPublisher.NONE);
+                EventPublisher.NONE,
+                Optional::empty);
         Call call = call(period, store);
         return (schedule, method) -> drivers.sync()
                 .call(

@@ -169,7 +169,8 @@ class TicksTest {
                     new Waiters(1, ticker::advance, ticker),
                     Runnable::run,
                     ticker,
-                    EventPublisher.NONE);
+                    EventPublisher.NONE,
+                    Optional::empty);
         }
 
         /** Returns the firings that succeeded. During each run, the same timer fires on one more node. */

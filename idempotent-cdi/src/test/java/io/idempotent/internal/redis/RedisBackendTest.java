@@ -151,7 +151,8 @@ class RedisBackendTest {
                 "valkeys://:p%40@my_host.example:6380/2"
             })
     void address_isAccepted(String address) {
-        assertThat(RedisBackend.config(Samples.settings(address))).isNotNull();
+        assertThat(RedisBackend.config(Samples.settings(address), Optional.empty()))
+                .isNotNull();
     }
 
     @ParameterizedTest
@@ -222,7 +223,7 @@ class RedisBackendTest {
                     .redis();
             Semaphore shortDelays = new Semaphore(0);
             Semaphore longDelays = new Semaphore(0);
-            Config config = RedisBackend.config(Samples.settings(redis.address()));
+            Config config = RedisBackend.config(Samples.settings(redis.address()), Optional.empty());
             config.useSingleServer()
                     .setConnectionMinimumIdleSize(1)
                     .setConnectionPoolSize(64)
@@ -275,7 +276,7 @@ class RedisBackendTest {
                     }
                 })) {
             Settings.Redis settings = Samples.settings(closing.address());
-            Config config = RedisBackend.config(settings);
+            Config config = RedisBackend.config(settings, Optional.empty());
             config.useSingleServer().setTimeout(100).setRetryAttempts(0).setConnectionMinimumIdleSize(1);
             try (RedisBackend backend = owning(Redisson.create(config), settings)) {
                 assertThatThrownBy(backend.probe()::ask).isInstanceOf(IllegalStateException.class);
@@ -303,7 +304,7 @@ class RedisBackendTest {
     @Test
     void clientThatMapsNames_keepsAllRecordsUnderMappedNames() throws Exception {
         try (RedisProcess redis = RedisProcess.started()) {
-            Config config = RedisBackend.config(Samples.settings(redis.address(), BOUND));
+            Config config = RedisBackend.config(Samples.settings(redis.address(), BOUND), Optional.empty());
             mapNames(config, "mapped:");
             try (RedisBackend mapping =
                     owning(Redisson.create(config), of(Optional.empty(), Optional.empty(), "idem:"))) {
@@ -341,8 +342,8 @@ class RedisBackendTest {
                 .redis();
         try (RedisProcess redis = RedisProcess.started();
                 LogBook log = LogBook.open()) {
-            Config config =
-                    RedisBackend.config(Samples.settings(redis.address())).setNettyHook(new DefaultNettyHook() {});
+            Config config = RedisBackend.config(Samples.settings(redis.address()), Optional.empty())
+                    .setNettyHook(new DefaultNettyHook() {});
             try (RedisBackend backend = owning(Redisson.create(config), settings)) {
                 for (int i = 0; i < 50; i++) {
                     assertThat(acquire(backend.store())).isInstanceOf(Acquisition.Acquired.class);

@@ -3,6 +3,7 @@
 package io.idempotent.internal.redis;
 
 import java.util.List;
+import java.util.Optional;
 
 import io.idempotent.internal.settings.Settings;
 import io.idempotent.spi.Acquisition;
@@ -34,7 +35,8 @@ class RedisStoreFlushedScriptsTest extends RedisStoreContract {
 
     /** An application's own client can have the cache, and then also misses scripts outside the shared connection. */
     private static RedisBackend withScriptCache(Settings.Redis settings) {
-        RedissonClient client = Redisson.create(RedisBackend.config(settings).setUseScriptCache(true));
+        RedissonClient client =
+                Redisson.create(RedisBackend.config(settings, Optional.empty()).setUseScriptCache(true));
         return new RedisBackend(() -> client, true, settings);
     }
 

@@ -16,6 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
+import io.idempotent.internal.settings.Settings;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
@@ -75,7 +76,10 @@ class SharedConnectionTest {
             BooleanSupplier isEnough, FaultProxy wire, BiFunction<RedisClient, String, SharedConnection> opening)
             throws Exception {
         try (RedisBackend client = RedisBackend.built(Samples.settings(wire.address(), PATIENCE));
-                RedisStore store = new RedisStore(client.client(), Scripts.load("idempotent:"), PATIENCE, opening)) {
+                RedisStore store = new RedisStore(
+                        new RedisSender(client::client, Settings.Sharing.ALWAYS, opening),
+                        Scripts.load("idempotent:"),
+                        PATIENCE)) {
             long until = System.nanoTime() + BOUND.toNanos();
             ConcurrentCalls.once(CALLERS, BOUND, caller -> {
                 for (int call = 0; !isEnough.getAsBoolean(); call++) {
@@ -163,8 +167,10 @@ class SharedConnectionTest {
         Set<Thread> others = watches();
         try (RedisProcess redis = RedisProcess.started();
                 RedisBackend client = RedisBackend.built(Samples.settings(redis.address(), PATIENCE));
-                RedisStore store =
-                        new RedisStore(client.client(), Scripts.load("idempotent:"), Duration.ofSeconds(1), opening)) {
+                RedisStore store = new RedisStore(
+                        new RedisSender(client::client, Settings.Sharing.ALWAYS, opening),
+                        Scripts.load("idempotent:"),
+                        Duration.ofSeconds(1))) {
             // One and the same step: one that is unavailable needs no script either.
             Eventually.holds(PATIENCE, () -> {
                 long scriptsBefore = redis.scriptCalls();

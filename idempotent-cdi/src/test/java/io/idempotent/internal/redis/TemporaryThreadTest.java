@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.redis;
 
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
@@ -74,7 +75,8 @@ class TemporaryThreadTest {
     }
 
     private static void startAndEndHere(RedisProcess redis) {
-        RedissonClient client = Redisson.create(RedisBackend.config(Samples.settings(redis.address())));
+        RedissonClient client =
+                Redisson.create(RedisBackend.config(Samples.settings(redis.address()), Optional.empty()));
         try {
             assertThat(RedisProbe.warnings(client)).isNotNull();
         } finally {

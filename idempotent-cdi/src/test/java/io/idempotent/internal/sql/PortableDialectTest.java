@@ -134,7 +134,7 @@ class PortableDialectTest extends AbstractSqlTest {
             SqlDatabase tables = older.database(SqlFixture.LONG_TIMEOUTS);
             StringBuilder warnings = new StringBuilder();
 
-            assertThat(new Schema(tables, 0, warnings::append).apply(SchemaMode.CREATE))
+            assertThat(new Schema(tables, 0, 0, warnings::append).apply(SchemaMode.CREATE))
                     .isEmpty();
 
             assertThat(warnings)

@@ -2,11 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql.dialect;
 
-import io.idempotent.spi.Digest;
-import io.idempotent.spi.Bytes;
-import io.idempotent.internal.sql.Row;
-import java.util.stream.Collectors;
-import java.sql.ResultSet;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;

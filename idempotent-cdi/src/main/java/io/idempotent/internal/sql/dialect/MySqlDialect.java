@@ -2,12 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql.dialect;
 
-import io.idempotent.spi.Bytes;
-import io.idempotent.internal.sql.statement.SqlStatement;
-import io.idempotent.internal.sql.statement.Sql.Locks;
-import io.idempotent.internal.sql.Row;
-import java.util.stream.Collectors;
-import java.sql.ResultSet;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -20,6 +14,9 @@ import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.Undo;
 import io.idempotent.internal.sql.statement.Parameters;
 import io.idempotent.internal.sql.statement.Sql;
+import io.idempotent.internal.sql.statement.Sql.Locks;
+import io.idempotent.internal.sql.statement.SqlStatement;
+import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Owner;
 
@@ -31,7 +28,8 @@ import io.idempotent.spi.Owner;
  * closing a connection rolls its transaction back.
  */
 final class MySqlDialect extends InnoDbDialect {
-private static final Sql FIND_GROUP = Sql.of(Locks.NONE, "SELECT owner, id, digest FROM {reservation} WHERE digest IN (:digests)");
+    private static final Sql FIND_GROUP =
+            Sql.of(Locks.NONE, "SELECT owner, id, digest FROM {reservation} WHERE digest IN (:digests)");
 
     private final MySqlXaState xaState = new MySqlXaState();
 
@@ -81,13 +79,14 @@ private static final Sql FIND_GROUP = Sql.of(Locks.NONE, "SELECT owner, id, dige
         return new MySqlClaim(this, session, claim);
     }
 
-        /**
+    /**
      * Reads which keys exist, and inserts the others. With IGNORE, a duplicate would leave a lock that blocks all other
      * inserts, as {@link MySqlClaim} explains, while the statement may still wait a second for another key.
      */
     @Override
-List<Map.Entry<Owner, Insertion>> insertGroup(Session session, List<Parameters> rows) throws SQLException {
-        List<Object> existing = session.find(FIND_GROUP, row -> new Digest(Bytes.of(row.getBytes("digest"))), digests(rows));
+    List<Map.Entry<Owner, Insertion>> insertGroup(Session session, List<Parameters> rows) throws SQLException {
+        List<Object> existing =
+                session.find(FIND_GROUP, row -> new Digest(Bytes.of(row.getBytes("digest"))), digests(rows));
         List<Parameters> absent = rows.stream()
                 .filter(row -> !existing.contains(row.get("digest")))
                 .toList();

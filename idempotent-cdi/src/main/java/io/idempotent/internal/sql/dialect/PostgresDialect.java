@@ -253,7 +253,8 @@ final class PostgresDialect extends StandardDialect {
 
     @Override
     public Optional<GroupInsert> groupInsert() {
-        return Optional.of((session, rows) -> session.find(PostgresStatements.RESERVE_GROUP, StandardDialect::inserted, Parameters.arrays(rows)));
+        return Optional.of((session, rows) ->
+                session.find(PostgresStatements.RESERVE_GROUP, StandardDialect::inserted, Parameters.arrays(rows)));
     }
 
     @Override

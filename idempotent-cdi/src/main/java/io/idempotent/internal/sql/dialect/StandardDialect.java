@@ -2,9 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql.dialect;
 
-import io.idempotent.spi.Digest;
-import io.idempotent.internal.sql.Row;
-import java.util.stream.Collectors;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -23,6 +20,7 @@ import java.util.stream.Stream;
 import io.idempotent.internal.sql.Claim;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.Insertion;
+import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.Session;
 import io.idempotent.internal.sql.Session.SqlFunction;
 import io.idempotent.internal.sql.SqlOptions;
@@ -310,9 +308,8 @@ abstract class StandardDialect implements Dialect {
         }
     }
 
-/** Reads the owner and the id of a row that a group has inserted. */
+    /** Reads the owner and the id of a row that a group has inserted. */
     static Map.Entry<Owner, Insertion> inserted(ResultSet row) throws SQLException {
         return Map.entry(Row.owner(row.getBytes(1)), new Insertion.Inserted(row.getLong(2)));
     }
-
 }

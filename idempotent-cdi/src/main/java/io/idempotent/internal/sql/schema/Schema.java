@@ -47,16 +47,10 @@ public final class Schema {
      *
      * @param database the database
      * @param maxResult the size of the largest result that is stored, in bytes
+     * @param overhead the number of bytes that encryption adds to a result
      * @param warnings receives a warning for each migration that has not run
      */
-    public Schema(SqlDatabase database, int maxResult, Consumer<Problem> warnings) {
-        this(database, maxResult, 0, warnings);
-    }
-
-    /**
-     * Creates an instance that also allows for {@code overhead}, the number of bytes that encryption adds to a result.
-     */
-    Schema(SqlDatabase database, int maxResult, int overhead, Consumer<Problem> warnings) {
+    public Schema(SqlDatabase database, int maxResult, int overhead, Consumer<Problem> warnings) {
         this.database = database;
         this.scripts = new SchemaScripts(database.dialect().name());
         this.maxResult = maxResult;
@@ -70,7 +64,7 @@ public final class Schema {
      * @param database the database
      */
     public Schema(SqlDatabase database) {
-        this(database, 0, ignored -> {});
+        this(database, 0, 0, ignored -> {});
     }
 
     /**

@@ -245,7 +245,7 @@ class MigrationTest extends AbstractSqlTest {
                 Backoff::pause);
         server().execute("ALTER TABLE idempotency_reservation RENAME TO altered");
 
-        assertThat(new Schema(node, MAX_RESULT, warnings::add).apply(SchemaMode.CREATE))
+        assertThat(new Schema(node, MAX_RESULT, 0, warnings::add).apply(SchemaMode.CREATE))
                 .isEmpty();
 
         assertThat(warnings).isEmpty();
@@ -326,7 +326,7 @@ class MigrationTest extends AbstractSqlTest {
             connection.setAutoCommit(false);
             SqlDatabase manual = fixture.database(SqlFixture.always(connection), SqlFixture.LONG_TIMEOUTS);
 
-            assertThat(new Schema(manual, MAX_RESULT, warnings::add).apply(SchemaMode.CREATE))
+            assertThat(new Schema(manual, MAX_RESULT, 0, warnings::add).apply(SchemaMode.CREATE))
                     .isEmpty();
 
             assertThat(warnings).singleElement().asString().contains("migration-2.sql", "auto-commit");

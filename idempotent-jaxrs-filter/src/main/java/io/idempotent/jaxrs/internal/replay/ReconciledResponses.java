@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.replay;
 
+import io.idempotent.internal.bridge.ForwardingFormat;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * array.
  */
 @ApplicationScoped
-public class ReconciledResponses implements AnswerFormat {
+public class ReconciledResponses implements ForwardingFormat {
     private final AnswerFormat format = new ResultRenderer(
             entity -> List.of(Resource.usual(entity)),
             Optional.empty(),
@@ -37,28 +38,17 @@ public class ReconciledResponses implements AnswerFormat {
                 || Quarkus.isRestResponse(declared);
     }
 
-    @Override
-    public PendingAnswer.Kind kind(Object result, Set<Integer> replayStatuses) {
-        return format.kind(result, replayStatuses);
-    }
 
     @Override
     public Optional<Bytes> write(@Nullable Object result) {
         return format.write(result);
     }
 
-    @Override
-    public Optional<Object> read(Bytes content) {
-        return format.read(content);
-    }
 
-    @Override
-    public Object ofJson(String json) {
-        return format.ofJson(json);
-    }
 
-    @Override
-    public Object as(Object response, Type declared) {
-        return format.as(response, declared);
-    }
+
+@Override
+public AnswerFormat format() {
+return format;
+}
 }

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.replay;
 
+import io.idempotent.internal.bridge.ForwardingFormat;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Optional;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * {@link AnswerFormat} delegates to the request's {@link FirstRequest}, {@link ResultRenderer} and
  * {@link ResponsePath}.
  */
-record RequestFormat(FirstRequest first, ResultRenderer renderer, ResponsePath path) implements AnswerFormat {
+record RequestFormat(FirstRequest first, ResultRenderer format, ResponsePath path) implements ForwardingFormat {
     @Override
     public boolean awaitsResponse(@Nullable Object outcome) {
         return first.ended(outcome) != ReplayPolicy.Storage.OUTCOME || (outcome != null && path.isStreamed(outcome));
@@ -52,30 +53,10 @@ record RequestFormat(FirstRequest first, ResultRenderer renderer, ResponsePath p
         return path.movedTo(task);
     }
 
-    @Override
-    public boolean covers(Type declared) {
-        return renderer.covers(declared);
-    }
 
-    @Override
-    public PendingAnswer.Kind kind(Object result, Set<Integer> replayStatuses) {
-        return renderer.kind(result, replayStatuses);
-    }
 
-    @Override
-    public Optional<Object> read(Bytes content) {
-        return renderer.read(content);
-    }
 
-    @Override
-    public Object ofJson(String json) {
-        return renderer.ofJson(json);
-    }
 
-    @Override
-    public Object as(Object response, Type declared) {
-        return renderer.as(response, declared);
-    }
 
     @Override
     public @Nullable Object[] watched(
