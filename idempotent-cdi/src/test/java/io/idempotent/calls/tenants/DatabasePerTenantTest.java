@@ -493,9 +493,9 @@ class DatabasePerTenantTest {
             assertThat(as(
                             tenant,
                             () -> application.number(
-                                    "SELECT COUNT(*) FROM idempotency_reservation WHERE key_text LIKE 'G-%' AND tenant_id = '"
+                                    "SELECT COUNT(*) FROM idempotency_reservation WHERE tenant_id = '"
                                             + tenant + "'")))
-                    .isEqualTo(32);
+                    .isEqualTo(33);
         }
         assertThat(log.said().stream().anyMatch(line -> line.startsWith("A group of")))
                 .isEqualTo(isDeclared);
