@@ -90,6 +90,7 @@ class UserProjectTest {
             @io.idempotent.junit.IdempotentTest
             class QueuedChargeTest {
                 static volatile String queued;
+                static int declines;
                 static volatile CountDownLatch lookedUp;
                 static final List<String> charged = new CopyOnWriteArrayList<>();
 
@@ -99,6 +100,9 @@ class UserProjectTest {
                         if (queued == null) {
                             queued = key;
                             throw new IllegalStateException("bad gateway");
+                        }
+                        if (amount.equals(BigDecimal.ONE) && declines++ == 0) {
+                            return "declined";
                         }
                         charged.add(key);
                         return "C-retry";
@@ -131,6 +135,13 @@ class UserProjectTest {
                     assertRetryGets("C-retry");
                 }
 
+                @Test void decline_isReplayedUntilTheKeyChanges() {
+                    assertEquals("declined", charges.charge("SO-9/1", BigDecimal.ONE));
+                    assertEquals("declined", charges.charge("SO-9/1", BigDecimal.ONE));
+                    assertEquals("C-retry", charges.charge("SO-9/2", BigDecimal.ONE));
+                    assertEquals(1, charged.size());
+                }
+
                 void assertRetryGets(String number) throws Exception {
                     assertEquals(List.of(number, number), Deliveries.inTurn(2, () -> charges.charge("SO-8", BigDecimal.TEN)));
                     assertEquals(1, charged.size());
@@ -156,7 +167,7 @@ class UserProjectTest {
         TestExecutionSummary summary = launch("shop.PaymentDeskTest", "shop.ChargesTest", "shop.QueuedChargeTest");
 
         assertThat(summary.getFailures()).extracting(Failure::getException).isEmpty();
-        assertThat(summary.getTestsSucceededCount()).isEqualTo(5);
+        assertThat(summary.getTestsSucceededCount()).isEqualTo(6);
     }
 
     @ParameterizedTest
