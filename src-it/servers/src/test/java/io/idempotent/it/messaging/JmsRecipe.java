@@ -38,7 +38,7 @@ public final class JmsRecipe {
             }
             """.formatted(Transfers.class.getName());
 
-    /** A datasource in web.xml cannot validate its connections. This one has no XA. */
+    /** A datasource in web.xml cannot validate its connections. These have no XA. */
     private static final String POOL = """
             <datasources xmlns="http://www.jboss.org/ironjacamar/schema">
               <datasource jndi-name="java:/jdbc/transfers" pool-name="transfers">
@@ -49,7 +49,30 @@ public final class JmsRecipe {
                   <validate-on-match>true</validate-on-match>
                 </validation>
               </datasource>
+              <datasource jndi-name="java:/jdbc/down" pool-name="down">
+                <connection-url>jdbc:h2:mem:down;IFEXISTS=TRUE</connection-url>
+                <driver>h2</driver>
+              </datasource>
             </datasources>
+            """;
+
+    /** Without the dialect, a second database that is down fails the deployment (several-datasources.md). */
+    private static final String UNITS = """
+            <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+              <persistence-unit name="transfers">
+                <jta-data-source>java:/jdbc/transfers</jta-data-source>
+                <properties>
+                  <property name="wildfly.jpa.twophasebootstrap" value="false"/>
+                </properties>
+              </persistence-unit>
+              <persistence-unit name="down">
+                <jta-data-source>java:/jdbc/down</jta-data-source>
+                <properties>
+                  <property name="wildfly.jpa.twophasebootstrap" value="false"/>
+                  <property name="hibernate.dialect" value="org.hibernate.dialect.H2Dialect"/>
+                </properties>
+              </persistence-unit>
+            </persistence>
             """;
 
     private static final String WEB_XML = """
@@ -87,6 +110,8 @@ public final class JmsRecipe {
             http.call("transfers/T-1/6");
             awaitAtLeast(http, "dead", 1);
             assertThat(Duration.ofNanos(System.nanoTime() - sent)).isGreaterThan(Duration.ofSeconds(deliveryLimit - 1));
+            http.call("transfers/binary");
+            awaitAtLeast(http, "dead", 2);
             assertThat(count(http, "booked")).isEqualTo(TRANSFERS + 1);
             server.undeploy(war);
         } finally {
@@ -103,6 +128,7 @@ public final class JmsRecipe {
         ShopWar war = new ShopWar("transfers", "")
                 .with(MigratingSingleton.class, Transfers.class)
                 .file("WEB-INF/transfers-ds.xml", POOL.formatted(url))
+                .resource("META-INF/persistence.xml", UNITS)
                 .file("WEB-INF/web.xml", WEB_XML);
         for (String type : List.of("TransferListener", "TransferDesk", "TransferDesk$Transfer", "Ledger")) {
             war.with(folder, "shop/" + type + ".class");

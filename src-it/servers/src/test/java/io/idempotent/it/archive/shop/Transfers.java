@@ -26,6 +26,8 @@ import jakarta.ws.rs.Produces;
 
 import io.idempotent.IdempotencyEvent;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** Sends messages to the JMS listener of the manual, and reports what has become of them. */
 @Path("transfers")
 @Produces("text/plain")
@@ -49,6 +51,12 @@ public class Transfers {
     @Path("{number}/{amount}")
     public void send(@PathParam("number") String number, @PathParam("amount") int amount) {
         messages.createProducer().send(transfers, "{\"number\": \"%s\", \"amount\": %d}".formatted(number, amount));
+    }
+
+    @POST
+    @Path("binary")
+    public void sendBinary() {
+        messages.createProducer().send(transfers, "{\"number\": \"B-1\", \"amount\": 5}".getBytes(UTF_8));
     }
 
     public void book(String number) {
