@@ -22,7 +22,8 @@ public record RunningContext(Supplier<Optional<Attempt>> attempt, Supplier<Optio
     }
 
     private Attempt present() {
-        return attempt.get().orElseThrow(() -> new IllegalStateException("No @Idempotent method runs on this thread"));
+        return attempt.get()
+                .orElseThrow(() -> new IllegalStateException("No @Idempotent method runs on this thread with a key"));
     }
 
     @Override

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  */
 public final class GroupQueue<C, R> {
     /** The number of leaders. Fewer make larger groups, but let calls wait although the database is not busy. */
-    public static final int LANES = Integer.getInteger("lanes", 4);
+    public static final int LANES = 4;
 
     private static final int MAX_GROUP_SIZE = 32;
 

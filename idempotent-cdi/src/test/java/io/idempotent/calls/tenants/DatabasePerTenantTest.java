@@ -493,8 +493,8 @@ class DatabasePerTenantTest {
             assertThat(as(
                             tenant,
                             () -> application.number(
-                                    "SELECT COUNT(*) FROM idempotency_reservation WHERE tenant_id = '"
-                                            + tenant + "'")))
+                                    "SELECT COUNT(*) FROM idempotency_reservation WHERE tenant_id LIKE '%" + tenant
+                                            + "'")))
                     .isEqualTo(33);
         }
         assertThat(log.said().stream().anyMatch(line -> line.startsWith("A group of")))

@@ -2,19 +2,17 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.replay;
 
-import io.idempotent.internal.bridge.ForwardingFormat;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.core.Response;
 
+import io.idempotent.internal.bridge.ForwardingFormat;
 import io.idempotent.jaxrs.internal.platform.Quarkus;
 import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.Bytes;
-import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,17 +36,13 @@ public class ReconciledResponses implements ForwardingFormat {
                 || Quarkus.isRestResponse(declared);
     }
 
-
     @Override
     public Optional<Bytes> write(@Nullable Object result) {
         return format.write(result);
     }
 
-
-
-
-@Override
-public AnswerFormat format() {
-return format;
-}
+    @Override
+    public AnswerFormat format() {
+        return format;
+    }
 }

@@ -2,19 +2,16 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.replay;
 
-import io.idempotent.internal.bridge.ForwardingFormat;
-import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import jakarta.ws.rs.container.AsyncResponse;
 
+import io.idempotent.internal.bridge.ForwardingFormat;
 import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.Bytes;
-import io.idempotent.spi.PendingAnswer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,11 +49,6 @@ record RequestFormat(FirstRequest first, ResultRenderer format, ResponsePath pat
     public Runnable withViews(Runnable task) {
         return path.movedTo(task);
     }
-
-
-
-
-
 
     @Override
     public @Nullable Object[] watched(

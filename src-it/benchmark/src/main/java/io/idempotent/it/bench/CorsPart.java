@@ -26,6 +26,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /** Measures what exact replay costs a first request behind a CORS filter, with two WARs in one Payara Micro on PostgreSQL. */
 final class CorsPart implements Part {
+    private static final String DATASOURCE = "java:app/jdbc/payments";
     private static final int WARM_UP_SECONDS = 90;
 
     private static final int ROUNDS = 45;
@@ -108,9 +109,9 @@ final class CorsPart implements Part {
             databases.put(variant, database);
             String url = postgres.url(postgres.port(), database);
             WebArchive archive = TestArchives.war(
-                            Libraries.own(), "idempotent.datasource=" + PaymentApplication.DATASOURCE, variant.settings)
+                            Libraries.own(), "idempotent.datasource=" + DATASOURCE, variant.settings)
                     .addClasses(PaymentApplication.class, CorsFilter.class)
-                    .setWebXML(new StringAsset(WEB_XML.formatted(PaymentApplication.DATASOURCE, url)));
+                    .setWebXML(new StringAsset(WEB_XML.formatted(DATASOURCE, url)));
             Path war = TestArchives.write(archive, directory.resolve(variant.contextRoot() + ".war"));
             switches.addAll(List.of("--deploy", war.toString()));
         }

@@ -6,10 +6,12 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.UUID;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
 import javax.sql.DataSource;
 
-import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.GET;
@@ -21,12 +23,11 @@ import jakarta.ws.rs.core.Application;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /** The application that the benchmark deploys: the README's endpoint, also with a token and without a key. */
 @ApplicationPath("api")
 public class PaymentApplication extends Application {
-    static final String DATASOURCE = "java:app/jdbc/payments";
-
     /** The body of a response. */
     public record Receipt(String order, String number) {}
 
@@ -37,8 +38,13 @@ public class PaymentApplication extends Application {
     @Path("payments")
     @ApplicationScoped
     public static class Payments {
-        @Resource(lookup = DATASOURCE)
-        DataSource database;
+        private DataSource database;
+
+        @Inject
+        @SuppressWarnings("BanJNDI") // The name comes from the WAR's own settings.
+        void connect(@ConfigProperty(name = "idempotent.datasource") String name) throws NamingException {
+            database = InitialContext.doLookup(name);
+        }
 
         @GET
         public String ready() {

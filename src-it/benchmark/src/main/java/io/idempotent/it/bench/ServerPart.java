@@ -18,7 +18,6 @@ import io.idempotent.testing.Jars;
 import io.idempotent.testing.Page;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
-import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Measures the guide's set-up over HTTP, on Payara Micro and PostgreSQL, against the endpoint without the annotation. */
@@ -27,17 +26,6 @@ final class ServerPart implements Part {
     private static final int CALLERS = 32;
     private static final int WARM_UP_SECONDS = 180;
     private static final int ROUNDS = 27;
-
-    /** This descriptor gives the application the server's default datasource, as in the guide. */
-    private static final String WEB_XML = """
-            <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
-              <resource-ref>
-                <res-ref-name>%s</res-ref-name>
-                <res-type>javax.sql.DataSource</res-type>
-                <lookup-name>jdbc/__default</lookup-name>
-              </resource-ref>
-            </web-app>
-            """.formatted(PaymentApplication.DATASOURCE);
 
     private record War(String contextRoot, String label, Libraries libraries, String settings) {}
 
@@ -94,8 +82,7 @@ final class ServerPart implements Part {
                                 "idempotent.http.allow-anonymous=true",
                                 "idempotent.http.token.per-minute=1000000",
                                 war.settings())
-                        .addClass(PaymentApplication.class)
-                        .setWebXML(new StringAsset(WEB_XML)),
+                        .addClass(PaymentApplication.class),
                 directory.resolve(war.contextRoot() + ".war"));
     }
 

@@ -27,6 +27,10 @@ final class Crowd {
 
     private Crowd() {}
 
+    static boolean ownsThisThread() {
+        return PAUSES.containsKey(Thread.currentThread());
+    }
+
     /** Holds a call of the crowd that has become a leader, and asks the pool for a connection. */
     static void beforeConnecting() {
         Runnable pause = PAUSES.get(Thread.currentThread());
