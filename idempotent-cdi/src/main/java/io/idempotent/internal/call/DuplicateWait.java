@@ -52,8 +52,7 @@ final class DuplicateWait {
     }
 
     private static Optional<RecordWatch> watchOfShortRetention(Call call) {
-        return call.definition().whenInProgress() == WhenInProgress.WAIT
-                        && call.definition().hasShortRetention()
+        return call.definition().mayExpireDuringWait()
                 ? RecordWatch.of(call.operation().store())
                 : Optional.empty();
     }

@@ -175,6 +175,11 @@ public record Definition(
         return !hasPeriod() && whenSucceeded != WhenSucceeded.RUN_AGAIN && retention.compareTo(SHORT_RETENTION) < 0;
     }
 
+    /** Returns whether a slow commit can let a record expire while duplicates wait for it. */
+    public boolean mayExpireDuringWait() {
+        return whenInProgress == WhenInProgress.WAIT && hasShortRetention();
+    }
+
     /** Returns whether the operation is a job with {@code period = "schedule"}, which runs once per tick of its timer. */
     public boolean followsSchedule() {
         return period.filter(Period.OfSchedule.class::isInstance).isPresent();

@@ -532,7 +532,7 @@ public final class SqlDatabase implements Session.Runner {
     }
 
     /** Returns whether reservations may share a transaction, which requires that all threads reach one database. */
-    public boolean groupsReservations() {
+    boolean groupsReservations() {
         return !options.groupWait().isZero()
                 && route.isFixed()
                 && dialect.groupInsert().isPresent();

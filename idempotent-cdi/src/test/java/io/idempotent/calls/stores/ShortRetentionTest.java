@@ -141,6 +141,11 @@ class ShortRetentionTest {
                             .isEqualTo(stall == Stall.COMMIT);
                 }
             }
+            assertThat(
+                            application.number(
+                                    "SELECT COUNT(*) FROM idempotency_reservation WHERE operation IN ('declared', 'configured', 'built')"))
+                    .as("The purge spares the expired records, which a waiting duplicate may not have read yet")
+                    .isEqualTo(8);
         });
     }
 

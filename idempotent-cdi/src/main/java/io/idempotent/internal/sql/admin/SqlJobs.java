@@ -15,6 +15,7 @@ import io.idempotent.PeriodicJob;
 import io.idempotent.PeriodicJob.State;
 import io.idempotent.internal.job.timer.FixedPeriod;
 import io.idempotent.internal.job.timer.Period;
+import io.idempotent.internal.operation.Definition;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.sql.Row;
 import io.idempotent.internal.sql.SqlDatabase;
@@ -38,6 +39,9 @@ public final class SqlJobs {
     private static final Sql OF_OPERATION = Sql.of(Locks.NONE, """
             SELECT r.result, {record} WHERE r.operation IN (:operation) ORDER BY r.expires_at, r.id {limit}""");
 
+    /** How long the purge spares an expired row that duplicates may be waiting for. No commit takes that long. */
+    private static final Duration WAITERS_MARGIN = Duration.ofMinutes(10);
+
     private final SqlDatabase database;
     private final Map<String, Operation> operations;
 
@@ -46,15 +50,12 @@ public final class SqlJobs {
         this.operations = operations;
     }
 
-    private List<Operation> periodic() {
-        return operations.values().stream()
-                .filter(operation -> operation.definition().hasPeriod())
-                .toList();
-    }
-
     List<PeriodicJob> list(int most, Function<RecordRow, IdempotencyRecord> shown) throws Exception {
         List<PeriodicJob> jobs = new ArrayList<>();
-        for (Operation operation : periodic()) {
+        List<Operation> periodic = operations.values().stream()
+                .filter(operation -> operation.definition().hasPeriod())
+                .toList();
+        for (Operation operation : periodic) {
             Optional<Duration> period = length(operation.definition().period().orElseThrow());
             Parameters filter = Parameters.of("operation", database.spellings(operation.name()))
                     .and("limit", most);
@@ -87,9 +88,11 @@ public final class SqlJobs {
      * Returns those of the expired rows that the purge may lock and delete, which excludes the recent rows of periodic
      * jobs. A job's row expires just before the job's next run. If the purge locked the row then, that run would
      * conclude that the job is already running elsewhere. Operators also need the row to see that a job has stopped.
+     *
+     * <p>A row with a short retention can expire during its commit, so it also stays for the duplicates that wait.
      */
     List<Long> purgeable(List<Long> expired) throws Exception {
-        if (expired.isEmpty() || periodic().isEmpty()) {
+        if (expired.isEmpty() || operations.keySet().stream().noneMatch(name -> isRetained(name, Duration.ZERO))) {
             return expired;
         }
         return database
@@ -105,11 +108,14 @@ public final class SqlJobs {
     }
 
     private boolean isRetained(String name, Duration sinceExpiry) {
-        return Optional.ofNullable(operations.get(name))
-                .flatMap(operation -> operation.definition().period())
-                .filter(period -> sinceExpiry.compareTo(
-                                SqlStatement.JOB_RETENTION.plus(length(period).orElse(Duration.ZERO)))
-                        < 0)
-                .isPresent();
+        Operation operation = operations.get(name);
+        return operation != null && sinceExpiry.compareTo(margin(operation.definition())) < 0;
+    }
+
+    private static Duration margin(Definition definition) {
+        return definition
+                .period()
+                .map(period -> SqlStatement.JOB_RETENTION.plus(length(period).orElse(Duration.ZERO)))
+                .orElse(definition.mayExpireDuringWait() ? WAITERS_MARGIN : Duration.ZERO);
     }
 }

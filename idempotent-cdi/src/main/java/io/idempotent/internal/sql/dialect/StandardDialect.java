@@ -64,7 +64,8 @@ abstract class StandardDialect implements Dialect {
      */
     static final String ONE_UNLESS_EXPIRED = "SIGN({now} + (" + Long.MAX_VALUE + " - :usable_until))";
 
-    private static final String OVERFLOW = "22003";
+    /** The SQLStates of an overflow. MySQL's driver reports it as a truncation. */
+    private static final String OVERFLOW = "22003|22001";
 
     abstract OldestVersion oldestVersion();
 
@@ -136,7 +137,8 @@ abstract class StandardDialect implements Dialect {
 
     /** Returns whether the insert of a reservation may have failed because its key exists or has expired. */
     final boolean isRejection(SQLException failure) {
-        return fault(failure) == Fault.DUPLICATE || OVERFLOW.equals(failure.getSQLState());
+        return fault(failure) == Fault.DUPLICATE
+                || String.valueOf(failure.getSQLState()).matches(OVERFLOW);
     }
 
     OptionalLong insertReservation(Session session, Parameters values) throws SQLException {

@@ -20,13 +20,16 @@ import io.idempotent.internal.sql.SqlFailures;
  * which drivers usually know without a round trip.
  */
 final class RoutingWatch implements Route {
-    private static final String SECOND_DATABASE =
+    private static final Problem SECOND_DATABASE = new Problem(
+            Message.ROUTING_DATASOURCE,
+            "idempotent.datasource",
             "routes to more than one database, but there is no TenantDatabases bean. Only the database that it selects without a"
                     + " tenant is looked after. In the others, tables are not created or migrated, leases are not renewed, so a"
                     + " long call can run twice, calls in doubt are not reconciled, expired records are not purged, and the console"
                     + " and metrics miss their records. Without a TenantResolver, tenants also share their keys in Redis."
+                    + " With idempotent.sql.group-reservations, a key can be reserved in the wrong database, so this node stops grouping."
                     + " Provide a TenantResolver and a bean of type io.idempotent.spi.TenantDatabases; see"
-                    + " docs/multi-tenancy.md";
+                    + " docs/multi-tenancy.md");
 
     private final SqlDatabase database;
     private final boolean isSchemaConfigured;
@@ -76,12 +79,8 @@ final class RoutingWatch implements Route {
                 // table names.
                 database.useTables(database.tableNames().unqualified());
             }
-            String groups = database.groupsReservations()
-                    ? ". This node stops grouping, since a group could reserve a key in the wrong database. Until you have that bean, remove idempotent.sql.group-reservations"
-                    : "";
             if (hasWarned.compareAndSet(false, true)) {
-                warnings.accept(
-                        new Problem(Message.ROUTING_DATASOURCE, "idempotent.datasource", SECOND_DATABASE + groups));
+                warnings.accept(SECOND_DATABASE);
             }
         }
     }
