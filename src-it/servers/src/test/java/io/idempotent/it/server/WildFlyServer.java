@@ -100,7 +100,10 @@ public final class WildFlyServer extends DroppingServer {
         for (Pool pool : ownPools()) {
             replace(configuration, "<drivers>", definition(pool) + "<drivers>");
         }
-        replace(configuration, "<address-setting ", documentedRedelivery() + "<address-setting ");
+        // WildFly Preview has no embedded broker.
+        if (Files.readString(configuration).contains("<address-setting ")) {
+            replace(configuration, "<address-setting ", documentedRedelivery() + "<address-setting ");
+        }
         replace(configuration, "port=\"3528\"", "port=\"" + Loopback.freePort() + '"');
         replace(configuration, "scan-interval=\"5000\"", "scan-interval=\"500\"");
         replace(
