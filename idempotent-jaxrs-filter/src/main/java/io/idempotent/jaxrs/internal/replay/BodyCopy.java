@@ -19,15 +19,21 @@ final class BodyCopy extends OutputStream {
     private final ByteArrayOutputStream copy = new ByteArrayOutputStream();
     private final OutputStream client;
     private final int limit;
-    private final Consumer<Optional<Bytes>> whole;
+    private volatile Consumer<Optional<Bytes>> whole = body -> {};
+    private volatile @Nullable Thread sender;
     private volatile boolean isTooLarge;
     private volatile boolean isOver;
     private volatile @Nullable IOException gone;
 
-    BodyCopy(OutputStream client, int limit, Consumer<Optional<Bytes>> whole) {
+    BodyCopy(OutputStream client, int limit) {
         this.client = client;
         this.limit = limit;
+    }
+
+    /** Declares that the calling thread is about to write the body, and names the consumer of the finished copy. */
+    void begin(Consumer<Optional<Bytes>> whole) {
         this.whole = whole;
+        sender = Thread.currentThread();
     }
 
     /** A write or a flush on the client's stream. */
@@ -92,9 +98,15 @@ final class BodyCopy extends OutputStream {
         }
     }
 
+    /**
+     * Ends the copy only on the thread that writes the body. A runtime can close the entity stream when its request
+     * thread leaves the servlet, while another thread is still sending an asynchronous response.
+     */
     @Override
     public void close() throws IOException {
-        end();
+        if (Thread.currentThread().equals(sender)) {
+            end();
+        }
         client.close();
     }
 }

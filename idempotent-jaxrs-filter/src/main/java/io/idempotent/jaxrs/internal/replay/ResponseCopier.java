@@ -216,13 +216,11 @@ final class ResponseCopier implements ResponseHooks {
         WireCopy outer = wire;
         Consumer<Optional<StoredResponse>> written =
                 outer == null ? whole -> report(head.status(), Sent.of(whole)) : outer::written;
-        BodyCopy copy = new BodyCopy(
-                client,
-                expected.maxBody(),
-                body -> written.accept(body.filter(any -> context.getProperty(Quarkus.BYPASSED) == null)
-                        .map(content -> head.with(type, entity, content)
-                                .with(ResponseHeaders.texts(ResponseHeaders.ofBody(before)))
-                                .with(ResponseHeaders.changed(before, context.getHeaders())))));
+        BodyCopy copy = new BodyCopy(client, expected.maxBody());
+        copy.begin(body -> written.accept(body.filter(any -> context.getProperty(Quarkus.BYPASSED) == null)
+                .map(content -> head.with(type, entity, content)
+                        .with(ResponseHeaders.texts(ResponseHeaders.ofBody(before)))
+                        .with(ResponseHeaders.changed(before, context.getHeaders())))));
         context.setOutputStream(copy);
         try {
             context.proceed();

@@ -28,12 +28,11 @@ import io.idempotent.spi.Bytes;
 final class WireCopy {
     private final BodyCopy stream;
     private final int limit;
-    private volatile Consumer<Optional<Bytes>> onEnd = body -> {};
     private volatile Optional<StoredResponse> written = Optional.empty();
 
     WireCopy(OutputStream client, int limit) {
         this.limit = limit;
-        this.stream = new BodyCopy(client, limit, body -> onEnd.accept(body));
+        this.stream = new BodyCopy(client, limit);
     }
 
     OutputStream stream() {
@@ -54,8 +53,8 @@ final class WireCopy {
      */
     void send(WriterInterceptorContext context, Consumer<Optional<StoredResponse>> sent) throws IOException {
         Map<String, List<Object>> before = ResponseHeaders.copied(context.getHeaders());
-        onEnd = body -> sent.accept(
-                written.flatMap(inner -> body.map(outer -> asSent(inner, outer, before, context.getHeaders()))));
+        stream.begin(body -> sent.accept(
+                written.flatMap(inner -> body.map(outer -> asSent(inner, outer, before, context.getHeaders())))));
         context.proceed();
         if (context.getOutputStream() == stream || stream.isOver()) {
             stream.end();
