@@ -49,7 +49,9 @@ final class Server {
         await().atMost(Duration.ofMinutes(4))
                 .until(() ->
                         !process.isAlive() || Files.readString(log, ISO_8859_1).contains("ready in"));
-        assertThat(Files.readString(log, ISO_8859_1)).contains("was successfully deployed");
+        assertThat(Files.readString(log, ISO_8859_1))
+                .contains("was successfully deployed")
+                .doesNotContain("IDEMPOTENT-");
     }
 
     /** Like {@code kill -9}. */

@@ -43,7 +43,16 @@ class ShopIT {
                 .setting("save \"\"")
                 .build();
         redis.start();
-        server = new Server(Map.of("idempotent.redis.address", "redis://127.0.0.1:" + port));
+        server = new Server(Map.of(
+                "idempotent.redis.address",
+                "redis://127.0.0.1:" + port,
+                // A busy machine must not make Redis count as down.
+                "idempotent.redis.timeout",
+                "5s",
+                "idempotent.redis.max-durable-timeout",
+                "5s",
+                "shop.database",
+                "./target/tests-" + UUID.randomUUID()));
         server.start();
     }
 

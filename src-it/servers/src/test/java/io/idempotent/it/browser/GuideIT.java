@@ -5,6 +5,7 @@ package io.idempotent.it.browser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -15,10 +16,12 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.idempotent.it.EmptyDirectory;
 import io.idempotent.it.PayaraMicro;
+import io.idempotent.it.server.Http;
 import io.idempotent.testing.Jars;
 import io.idempotent.testing.Loopback;
 import io.idempotent.testing.Page;
@@ -35,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-/** Builds the guide's order form from its pages, and follows them on Payara Micro with PostgreSQL and Redis. */
+/** Builds the guide's application from its pages, and follows them on Payara Micro with PostgreSQL and Redis. */
 @Tag("slow")
 class GuideIT extends WithBrowser {
     /** A busy machine must not make Redis count as down. */
@@ -46,6 +49,25 @@ class GuideIT extends WithBrowser {
     private final Path project = EmptyDirectory.at(payara.resolveSibling("guide"));
 
     @Test
+    void firstMethod_startsWithoutAWarning_andReplaysAfterARestart() throws Exception {
+        Page first = Page.of("guide/first-method.md");
+        Path war = war(Libraries.own(), UnaryOperator.identity(), first);
+        Files.writeString(project.resolve("h2.txt"), first.blocks("text").get(0));
+
+        for (boolean isRestart : List.of(false, true)) {
+            // Without the option --rootDir, Payara Micro begins with an empty directory at each start.
+            EmptyDirectory.at(project.resolve("root"));
+            try (PayaraMicro server =
+                    PayaraMicro.start(payara, war, project, "ledger/none", Map.of(), options(first))) {
+                assertStartedWithoutAWarning();
+                Http http = new Http(server.address());
+                assertThat(http.get("/ledger/bob").strip()).isEqualTo(isRestart ? "1" : "0");
+                first.play(command -> onServer(command, server));
+            }
+        }
+    }
+
+    @Test
     void formWithAToken_placesEachOrderOnce_withRedisAndAfterItsLoss() throws Exception {
         Page tokens = Page.of("guide/tokens.md");
         Page addingRedis = Page.of("guide/redis.md");
@@ -53,11 +75,17 @@ class GuideIT extends WithBrowser {
         try (RedisProcess redis = RedisProcess.started();
                 PayaraMicro server = PayaraMicro.start(
                         payara,
-                        war(redis, Page.of("guide/first-method.md"), tokens, addingRedis),
+                        war(
+                                Libraries.ownAndRedisson(),
+                                settings -> settings.replace("6379", String.valueOf(redis.port())),
+                                Page.of("guide/first-method.md"),
+                                tokens,
+                                addingRedis),
                         project,
                         "ledger/none",
                         TIMEOUTS,
                         serverOptions(addingRedis, postgresPort))) {
+            assertStartedWithoutAWarning();
             tokens.play(command -> onTestServers(command, server, redis));
             assertThat(redis.keys("idempotent:*")).isNotEmpty();
 
@@ -72,9 +100,20 @@ class GuideIT extends WithBrowser {
         assertThat(orders(postgresPort)).containsExactlyInAnyOrder("tea", "milk", "coffee");
     }
 
+    private void assertStartedWithoutAWarning() {
+        assertThat(project.resolve("payara.log"))
+                .content(StandardCharsets.ISO_8859_1)
+                .contains("Stores:")
+                .doesNotContain("IDEMPOTENT-");
+    }
+
+    private static String onServer(String command, PayaraMicro server) {
+        return command.replaceAll("localhost:8080(/shop)?", server.address().getAuthority());
+    }
+
     /** The build has no {@code redis-cli}, so the shell sends that program's command itself. */
     private static String onTestServers(String command, PayaraMicro server, RedisProcess redis) {
-        return command.replaceAll("localhost:8080(/shop)?", server.address().getAuthority())
+        return onServer(command, server)
                 .replaceAll(
                         "^redis-cli (.*)", "{ echo $1 >&0; cat; } <>/dev/tcp/" + Loopback.HOST + "/" + redis.port());
     }
@@ -99,13 +138,17 @@ class GuideIT extends WithBrowser {
         Files.copy(
                 Jars.jarOf(org.postgresql.Driver.class),
                 Files.createDirectory(project.resolve("target")).resolve("postgresql.jar"));
+        return options(page);
+    }
+
+    private static List<String> options(Page page) {
         String options = page.blocks("sh").get(0).replaceAll("(?s).*--nohazelcast (.*) --deploy.*", "$1");
         return List.of(options.split(" "));
     }
 
-    private Path war(RedisProcess redis, Page... pages) throws IOException {
-        String settings = String.join("", blocks("properties", pages)).replace("6379", String.valueOf(redis.port()));
-        WebArchive war = Libraries.ownAndRedisson()
+    private Path war(Libraries libraries, UnaryOperator<String> edit, Page... pages) throws IOException {
+        String settings = edit.apply(String.join("", blocks("properties", pages)));
+        WebArchive war = libraries
                 .addTo(ShrinkWrap.create(WebArchive.class))
                 .addAsResource(new StringAsset(settings), TestArchives.SETTINGS)
                 .addAsResource(new StringAsset(String.join("", blocks("html", pages))), "order.html");
