@@ -14,6 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Stereotype;
@@ -38,6 +41,7 @@ import io.idempotent.testing.Application;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
+import io.idempotent.testing.TestDatabase;
 import io.idempotent.testkit.DeployedOperations;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.AfterEach;
@@ -412,5 +416,40 @@ class DatasourceDeploymentTest {
                         .contains("#lend", "its records do not commit with its writes", "set durability = VOLATILE");
             }
         }
+    }
+
+    @Test
+    void groups_formOnANamedDatasource_andNeverSpanTwo() {
+        Pools.close();
+        Pools.open(TestDatabase.POSTGRESQL);
+        Map<String, String> settings = lendingIn("loans", "idempotent.sql.group-reservations", "true");
+        try (LogBook log = LogBook.open();
+                Application application = Pools.start(settings, Desk.class, Shelf.class)) {
+            Desk desk = application.bean(Desk.class);
+            Shelf shelf = application.bean(Shelf.class);
+            // Slow inserts make concurrent reservations queue up.
+            List.of(books, loans)
+                    .forEach(pool ->
+                            pool.execute("ALTER TABLE idempotency_reservation ADD CHECK (pg_sleep(0.03) IS NOT NULL)"));
+
+            concurrently(call -> desk.lend("A-" + call));
+            assertThat(log.said()).anyMatch(line -> line.startsWith("A group of"));
+
+            IntFunction<String> mixed =
+                    call -> call % 2 == 0 ? desk.lend("B-" + call / 2) : shelf.shelve("B-" + call / 2);
+            List<String> results = concurrently(mixed);
+            assertThat(concurrently(mixed)).isEqualTo(results).doesNotHaveDuplicates();
+            assertThat(List.of(loans.records("lend"), books.records("shelve"), books.count("entry")))
+                    .containsExactly(48L, 16L, 16L);
+            assertThat(List.of(books.records("lend"), loans.records("shelve"))).containsOnly(0L);
+        }
+    }
+
+    private static List<String> concurrently(IntFunction<String> call) {
+        List<CompletableFuture<String>> calls = IntStream.range(0, 32)
+                .mapToObj(number ->
+                        CompletableFuture.supplyAsync(() -> call.apply(number), task -> new Thread(task).start()))
+                .toList();
+        return calls.stream().map(CompletableFuture::join).toList();
     }
 }

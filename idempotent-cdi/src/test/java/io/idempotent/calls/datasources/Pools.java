@@ -40,8 +40,12 @@ class Pools {
     @interface Further {}
 
     static void open() {
-        books = new Pool(TestDatabase.H2.newUrl());
-        loans = new Pool(TestDatabase.H2.newUrl());
+        open(TestDatabase.H2);
+    }
+
+    static void open(TestDatabase database) {
+        books = new Pool(database.newUrl());
+        loans = new Pool(database.newUrl());
         lending = new Pool(loans.url);
     }
 
