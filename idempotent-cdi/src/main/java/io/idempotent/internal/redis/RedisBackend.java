@@ -95,17 +95,10 @@ public final class RedisBackend implements AutoCloseable {
      * Creates a backend with a client that is built from the settings. Redis need not be running yet.
      *
      * @param settings provides the address of Redis, or a Redisson configuration file
+     * @param connections the size of the connection pool, if it differs from the default
      * @return the backend
      * @throws IllegalArgumentException if the settings cannot be used; the message never contains the address or the
      *     text of a file, which may contain passwords
-     */
-    public static RedisBackend built(Settings.Redis settings) {
-        return built(settings, Optional.empty());
-    }
-
-    /**
-     * Creates a backend with a client that is built from the settings, optionally with a different size of the
-     * connection pool.
      */
     public static RedisBackend built(Settings.Redis settings, Optional<Integer> connections) {
         RedissonClient client = onTemporaryThread(() -> Redisson.create(config(settings, connections)));

@@ -18,7 +18,6 @@ import java.util.function.BooleanSupplier;
 import io.idempotent.internal.sql.statement.NamedSql;
 import io.idempotent.internal.sql.statement.Parameters;
 import io.idempotent.internal.sql.statement.Sql;
-import io.idempotent.internal.sql.statement.Sql.Locks;
 import io.idempotent.internal.sql.statement.SqlStatement;
 import io.idempotent.internal.sql.statement.TextEncoding;
 import io.idempotent.internal.store.KeyHint;
@@ -130,10 +129,10 @@ public interface Dialect {
     // Timeouts
 
     /**
-     * Returns a variant of the SQL template that can be sent without calling {@link #setTimeouts} first, for example
-     * because it sets its own timeouts. That saves round trips. Returns empty if the dialect has no such variant.
+     * Returns a variant of the statement's template that can be sent without calling {@link #setTimeouts} first, for
+     * example because it sets its own timeouts. That saves round trips. Returns empty if there is no such variant.
      */
-    Optional<String> withTimeouts(Locks locks, String template);
+    Optional<String> withTimeouts(Sql statement);
 
     /**
      * Limits how long the following statements wait for locks. If the database supports it, this also limits how long

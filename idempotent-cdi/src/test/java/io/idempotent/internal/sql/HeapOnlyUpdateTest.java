@@ -92,7 +92,7 @@ class HeapOnlyUpdateTest extends AbstractSqlTest {
 
     @Test
     void emptyDatabase_getsTheShapeOfAllMigrations_andExistingTablesKeepTheirs() throws Exception {
-        Schema schema = new Schema(store.database());
+        Schema schema = SqlFixture.schemaOf(store.database());
         OptionalMigration.withoutAny(server().url());
         long original = shape();
         assertThat(schema.apply(SchemaMode.CREATE)).isEmpty();

@@ -12,7 +12,6 @@ import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.SchemaMode;
 import io.idempotent.internal.sql.dialect.Dialects;
 import io.idempotent.internal.sql.schema.HomeSchema;
-import io.idempotent.internal.sql.schema.Schema;
 import io.idempotent.internal.sql.schema.SqlBackend;
 import io.idempotent.internal.sql.statement.NamedSql;
 import io.idempotent.internal.sql.statement.Sql;
@@ -71,7 +70,7 @@ class OracleDriverTest extends Samples {
             fixture.server().execute("CREATE SCHEMA shop");
             SqlDatabase owner = fixture.database(SqlFixture.LONG_TIMEOUTS);
             owner.useTables(TableNames.DEFAULT.in("SHOP", "\""));
-            assertThat(new Schema(owner).apply(SchemaMode.CREATE)).isEmpty();
+            assertThat(SqlFixture.schemaOf(owner).apply(SchemaMode.CREATE)).isEmpty();
             for (String table : TableNames.DEFAULT.tables()) {
                 fixture.server().execute("DROP TABLE " + table);
                 fixture.server().execute("CREATE SYNONYM " + table + " FOR shop." + table);
@@ -79,7 +78,7 @@ class OracleDriverTest extends Samples {
             SqlDatabase user = fixture.database(SqlFixture.LONG_TIMEOUTS);
             List<Problem> warnings = new ArrayList<>();
 
-            assertThat(new Schema(user).apply(SchemaMode.VALIDATE)).isEmpty();
+            assertThat(SqlFixture.schemaOf(user).apply(SchemaMode.VALIDATE)).isEmpty();
             new HomeSchema(oracle, Optional.empty(), false, warnings::add).applyTo(user);
 
             assertThat(user.tableNames().schema()).contains("SHOP");

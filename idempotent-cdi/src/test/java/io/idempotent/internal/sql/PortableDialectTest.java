@@ -156,8 +156,8 @@ class PortableDialectTest extends AbstractSqlTest {
             SqlDatabase tables = fixture.database(empty.dataSource(), SqlFixture.LONG_TIMEOUTS);
             new HomeSchema(tables.dialect(), Optional.of("tenant"), true, any -> {}).applyTo(tables);
 
-            assertThat(new Schema(tables).apply(SchemaMode.CREATE)).isEmpty();
-            assertThat(new Schema(tables).apply(SchemaMode.CREATE)).isEmpty();
+            assertThat(SqlFixture.schemaOf(tables).apply(SchemaMode.CREATE)).isEmpty();
+            assertThat(SqlFixture.schemaOf(tables).apply(SchemaMode.CREATE)).isEmpty();
             SqlStore node = new SqlStore(tables);
             Hold hold = hold(node.acquire(reservation(anyDigest()), KeyHint.NEW));
 

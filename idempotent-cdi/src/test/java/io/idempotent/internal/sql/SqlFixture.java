@@ -62,7 +62,7 @@ public final class SqlFixture implements AutoCloseable {
 
     public static SqlFixture start(TestDatabase database, int connections) {
         SqlFixture fixture = new SqlFixture(JtaServer.start(database, connections));
-        assertThat(new Schema(fixture.database(LONG_TIMEOUTS)).apply(SchemaMode.CREATE))
+        assertThat(schemaOf(fixture.database(LONG_TIMEOUTS)).apply(SchemaMode.CREATE))
                 .isEmpty();
         return fixture;
     }
@@ -229,5 +229,10 @@ public final class SqlFixture implements AutoCloseable {
     @Override
     public void close() {
         server.close();
+    }
+
+    /** Returns a schema that does not check the size of the result column, and reports no warnings. */
+    public static Schema schemaOf(SqlDatabase database) {
+        return new Schema(database, 0, 0, ignored -> {});
     }
 }

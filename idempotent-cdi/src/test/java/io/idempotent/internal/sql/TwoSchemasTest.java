@@ -5,7 +5,6 @@ package io.idempotent.internal.sql;
 import io.agroal.api.AgroalDataSource;
 import io.idempotent.internal.settings.SchemaMode;
 import io.idempotent.internal.settings.TablePrefix;
-import io.idempotent.internal.sql.schema.Schema;
 import io.idempotent.internal.sql.statement.TableNames;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
@@ -60,7 +59,7 @@ class TwoSchemasTest extends AbstractSqlTest {
     void claimWithATablePrefix_ignoresTheLockOfAnEarlierRelease_andExcludesItsOwnDuplicate() throws Exception {
         SqlDatabase prefixed = fixture.database(SqlFixture.SHORT_TIMEOUTS);
         prefixed.useTables(TableNames.with(new TablePrefix("shop_")));
-        assertThat(new Schema(prefixed).apply(SchemaMode.CREATE)).isEmpty();
+        assertThat(SqlFixture.schemaOf(prefixed).apply(SchemaMode.CREATE)).isEmpty();
         other.runs(() -> {
             server().userTransaction().begin();
             assertThat(claim(new SqlStore(prefixed))).isInstanceOf(Acquisition.Acquired.class);

@@ -64,9 +64,9 @@ final class MariaDbDialect extends InnoDbDialect {
      * which only a session setting can provide.
      */
     @Override
-    public Optional<String> withTimeouts(Locks locks, String template) {
-        String seconds = template.equals(RESERVE_GROUP.template()) ? "0" : "{lock_seconds}";
-        return locks == Locks.SEVERAL ? Optional.empty() : Optional.of(waiting(seconds, template));
+    public Optional<String> withTimeouts(Sql statement) {
+        String limited = waiting(statement.equals(RESERVE_GROUP) ? "0" : "{lock_seconds}", template(statement));
+        return statement.locks() == Locks.SEVERAL ? Optional.empty() : Optional.of(limited);
     }
 
     @Override

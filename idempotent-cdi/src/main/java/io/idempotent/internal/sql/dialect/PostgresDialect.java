@@ -166,11 +166,14 @@ final class PostgresDialect extends StandardDialect {
     }
 
     @Override
-    public Optional<String> withTimeouts(Locks locks, String template) {
+    public Optional<String> withTimeouts(Sql statement) {
+        String template = template(statement);
         if (template.contains("{timeouts}")) {
             return Optional.of(template);
         }
-        return locks == Locks.ONE ? Optional.of(template + " AND {timeouts}") : super.withTimeouts(locks, template);
+        return statement.locks() == Locks.ONE
+                ? Optional.of(template + " AND {timeouts}")
+                : super.withTimeouts(statement);
     }
 
     /** Sets the lock timeout and the idle timeout. Both end with the transaction, so nothing has to be restored. */

@@ -59,15 +59,6 @@ public final class Schema {
     }
 
     /**
-     * Creates an instance that does not check the size of the result column, and reports no warnings.
-     *
-     * @param database the database
-     */
-    public Schema(SqlDatabase database) {
-        this(database, 0, 0, ignored -> {});
-    }
-
-    /**
      * Creates or checks the tables. A migration that has not run causes only a warning, because the library works
      * without it.
      *

@@ -185,7 +185,8 @@ class MigrationTest extends AbstractSqlTest {
     void validate_withoutTables_namesOneScript() {
         dropTables();
 
-        assertThat(new Schema(fixture.database(SqlFixture.LONG_TIMEOUTS)).apply(SchemaMode.VALIDATE))
+        assertThat(SqlFixture.schemaOf(fixture.database(SqlFixture.LONG_TIMEOUTS))
+                        .apply(SchemaMode.VALIDATE))
                 .isNotEmpty()
                 .allSatisfy(problem ->
                         assertThat(problem).contains(script("schema.sql")).doesNotContain("migration-2.sql"));
@@ -304,7 +305,7 @@ class MigrationTest extends AbstractSqlTest {
         try (Connection connection = server().dataSource().getConnection()) {
             String before = value(connection, timeout);
 
-            assertThat(new Schema(fixture.database(SqlFixture.always(connection), SqlFixture.LONG_TIMEOUTS))
+            assertThat(SqlFixture.schemaOf(fixture.database(SqlFixture.always(connection), SqlFixture.LONG_TIMEOUTS))
                             .apply(SchemaMode.CREATE))
                     .isEmpty();
 
@@ -383,7 +384,8 @@ class MigrationTest extends AbstractSqlTest {
                             ? "SET SCHEMA " + empty + "; SET SCHEMA_SEARCH_PATH " + home
                             : "SET search_path = " + empty + ", " + home);
             try {
-                assertThat(new Schema(fixture.database(SqlFixture.always(connection), SqlFixture.LONG_TIMEOUTS))
+                assertThat(SqlFixture.schemaOf(
+                                        fixture.database(SqlFixture.always(connection), SqlFixture.LONG_TIMEOUTS))
                                 .apply(mode))
                         .isEmpty();
 

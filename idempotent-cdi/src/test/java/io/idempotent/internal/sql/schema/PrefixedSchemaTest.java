@@ -100,7 +100,7 @@ class PrefixedSchemaTest extends AbstractSqlTest {
     @Test
     void printedScripts_withTheLongestPrefix_run_andPassValidation() {
         String prefix = "p".repeat(40);
-        assertThat(new Schema(named(prefix)).apply(SchemaMode.VALIDATE))
+        assertThat(SqlFixture.schemaOf(named(prefix)).apply(SchemaMode.VALIDATE))
                 .isNotEmpty()
                 .allMatch(problem ->
                         problem.contains("PrintSchema " + scripts().folder() + " schema.sql --table-prefix=" + prefix));

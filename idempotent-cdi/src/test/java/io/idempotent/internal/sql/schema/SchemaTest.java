@@ -34,7 +34,7 @@ class SchemaTest {
     @BeforeEach
     void start() throws Exception {
         server = JtaServer.start();
-        schema = new Schema(SqlDatabase.open(
+        schema = SqlFixture.schemaOf(SqlDatabase.open(
                 server.dataSource(),
                 server.newTransaction(),
                 server.registry(),

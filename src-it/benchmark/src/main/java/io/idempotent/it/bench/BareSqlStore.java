@@ -29,7 +29,7 @@ final class BareSqlStore {
     static SqlStore on(DataSource pool) throws SQLException {
         SqlDatabase database = SqlDatabase.open(
                 pool, new BeginAndCommit(), new TransactionSynchronizationRegistryImple(), OPTIONS, Dialects::of);
-        List<String> problems = new Schema(database).apply(SchemaMode.CREATE);
+        List<String> problems = new Schema(database, 0, 0, ignored -> {}).apply(SchemaMode.CREATE);
         if (!problems.isEmpty()) {
             throw new IllegalStateException(problems.toString());
         }
