@@ -51,8 +51,8 @@ class ShopIT {
                 "5s",
                 "idempotent.redis.max-durable-timeout",
                 "5s",
-                "shop.database",
-                "./target/tests-" + UUID.randomUUID()));
+                "database.url",
+                "jdbc:h2:./target/tests-" + UUID.randomUUID()));
         server.start();
     }
 
