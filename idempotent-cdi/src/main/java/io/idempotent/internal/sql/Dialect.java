@@ -129,10 +129,10 @@ public interface Dialect {
     // Timeouts
 
     /**
-     * Returns a variant of the statement's template that can be sent without calling {@link #setTimeouts} first, for
-     * example because it sets its own timeouts. That saves round trips. Returns empty if there is no such variant.
+     * Returns a variant of the SQL template that can be sent without calling {@link #setTimeouts} first, for example
+     * because it sets its own timeouts. That saves round trips. Returns empty if the dialect has no such variant.
      */
-    Optional<String> withTimeouts(Sql statement);
+    Optional<String> withTimeouts(Sql statement, String template);
 
     /**
      * Limits how long the following statements wait for locks. If the database supports it, this also limits how long

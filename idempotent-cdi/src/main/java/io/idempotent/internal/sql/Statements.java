@@ -68,7 +68,7 @@ public final class Statements {
     public Own own(Sql statement) {
         return own.computeIfAbsent(statement, any -> {
             String template = dialect.template(statement);
-            Optional<String> withTimeouts = dialect.withTimeouts(statement);
+            Optional<String> withTimeouts = dialect.withTimeouts(statement, template);
             return new Own(NamedSql.parse(render(withTimeouts.orElse(template))), withTimeouts.isEmpty());
         });
     }

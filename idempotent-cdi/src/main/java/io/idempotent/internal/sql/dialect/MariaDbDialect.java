@@ -64,9 +64,9 @@ final class MariaDbDialect extends InnoDbDialect {
      * which only a session setting can provide.
      */
     @Override
-    public Optional<String> withTimeouts(Sql statement) {
-        String limited = waiting(statement.equals(RESERVE_GROUP) ? "0" : "{lock_seconds}", template(statement));
-        return statement.locks() == Locks.SEVERAL ? Optional.empty() : Optional.of(limited);
+    public Optional<String> withTimeouts(Sql statement, String template) {
+        String seconds = statement.equals(RESERVE_GROUP) ? "0" : "{lock_seconds}";
+        return statement.locks() == Locks.SEVERAL ? Optional.empty() : Optional.of(waiting(seconds, template));
     }
 
     @Override

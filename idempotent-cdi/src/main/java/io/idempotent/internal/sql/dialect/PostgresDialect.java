@@ -166,14 +166,13 @@ final class PostgresDialect extends StandardDialect {
     }
 
     @Override
-    public Optional<String> withTimeouts(Sql statement) {
-        String template = template(statement);
+    public Optional<String> withTimeouts(Sql statement, String template) {
         if (template.contains("{timeouts}")) {
             return Optional.of(template);
         }
         return statement.locks() == Locks.ONE
                 ? Optional.of(template + " AND {timeouts}")
-                : super.withTimeouts(statement);
+                : super.withTimeouts(statement, template);
     }
 
     /** Sets the lock timeout and the idle timeout. Both end with the transaction, so nothing has to be restored. */

@@ -107,8 +107,8 @@ abstract class StandardDialect implements Dialect {
     }
 
     @Override
-    public Optional<String> withTimeouts(Sql statement) {
-        return statement.locks() == Locks.NONE ? Optional.of(template(statement)) : Optional.empty();
+    public Optional<String> withTimeouts(Sql statement, String template) {
+        return statement.locks() == Locks.NONE ? Optional.of(template) : Optional.empty();
     }
 
     /**
