@@ -235,6 +235,8 @@ final class Round {
     private void kill(Node node) {
         node.kill();
         kills++;
+        // A trap that is not full would catch the startup check of the restarted node, which reserves a key.
+        cluster.gatekeeper().letAllGo();
         cluster.startAgain(node);
     }
 
