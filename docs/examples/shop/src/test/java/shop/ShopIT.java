@@ -46,11 +46,6 @@ class ShopIT {
         server = new Server(Map.of(
                 "idempotent.redis.address",
                 "redis://127.0.0.1:" + port,
-                // A busy machine must not make Redis count as down.
-                "idempotent.redis.timeout",
-                "5s",
-                "idempotent.redis.max-durable-timeout",
-                "5s",
                 "database.url",
                 "jdbc:h2:./target/tests-" + UUID.randomUUID()));
         server.start();
