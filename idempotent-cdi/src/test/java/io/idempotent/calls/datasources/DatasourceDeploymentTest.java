@@ -14,9 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Stereotype;
@@ -38,6 +36,7 @@ import io.idempotent.spi.Monitoring.State;
 import io.idempotent.spi.TenantDatabases;
 import io.idempotent.spi.TenantResolver;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.Concurrently;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
@@ -432,24 +431,16 @@ class DatasourceDeploymentTest {
                     .forEach(pool ->
                             pool.execute("ALTER TABLE idempotency_reservation ADD CHECK (pg_sleep(0.03) IS NOT NULL)"));
 
-            concurrently(call -> desk.lend("A-" + call));
+            Concurrently.call(32, call -> desk.lend("A-" + call));
             assertThat(log.said()).anyMatch(line -> line.startsWith("A group of"));
 
             IntFunction<String> mixed =
                     call -> call % 2 == 0 ? desk.lend("B-" + call / 2) : shelf.shelve("B-" + call / 2);
-            List<String> results = concurrently(mixed);
-            assertThat(concurrently(mixed)).isEqualTo(results).doesNotHaveDuplicates();
+            List<String> results = Concurrently.call(32, mixed);
+            assertThat(Concurrently.call(32, mixed)).isEqualTo(results).doesNotHaveDuplicates();
             assertThat(List.of(loans.records("lend"), books.records("shelve"), books.count("entry")))
                     .containsExactly(48L, 16L, 16L);
             assertThat(List.of(books.records("lend"), loans.records("shelve"))).containsOnly(0L);
         }
-    }
-
-    private static List<String> concurrently(IntFunction<String> call) {
-        List<CompletableFuture<String>> calls = IntStream.range(0, 32)
-                .mapToObj(number ->
-                        CompletableFuture.supplyAsync(() -> call.apply(number), task -> new Thread(task).start()))
-                .toList();
-        return calls.stream().map(CompletableFuture::join).toList();
     }
 }

@@ -21,7 +21,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.RequestScoped;
@@ -39,6 +38,7 @@ import io.idempotent.spi.Monitoring;
 import io.idempotent.spi.Monitoring.State;
 import io.idempotent.spi.TenantDatabases;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.Concurrently;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.LogBook;
@@ -482,13 +482,10 @@ class DatabasePerTenantTest {
         names.forEach(this::book);
 
         TenantOffice office = application.bean(TenantOffice.class);
-        List<CompletableFuture<String>> calls = IntStream.range(0, 64)
-                .mapToObj(call -> CompletableFuture.supplyAsync(
-                        () -> as(names.get(call % 2), () -> office.book("G-" + call / 2)),
-                        task -> new Thread(task).start()))
-                .toList();
+        List<String> results =
+                Concurrently.call(64, call -> as(names.get(call % 2), () -> office.book("G-" + call / 2)));
 
-        assertThat(calls).map(CompletableFuture::join).doesNotHaveDuplicates();
+        assertThat(results).doesNotHaveDuplicates();
         for (String tenant : names) {
             assertThat(as(
                             tenant,

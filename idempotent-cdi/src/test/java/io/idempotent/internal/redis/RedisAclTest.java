@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
@@ -44,8 +43,7 @@ class RedisAclTest {
         command.addAll(List.of(rules));
         REDIS.command("ACL", "DELUSER", "idempotent");
         assertThat(REDIS.command(command.toArray(String[]::new))).containsExactly("OK");
-        return RedisBackend.built(
-                Samples.settings("redis://idempotent:PASSWORD@127.0.0.1:" + REDIS.port() + "/1"), Optional.empty());
+        return Samples.backend("redis://idempotent:PASSWORD@127.0.0.1:" + REDIS.port() + "/1");
     }
 
     @Test

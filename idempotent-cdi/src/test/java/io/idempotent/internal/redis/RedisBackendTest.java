@@ -77,7 +77,7 @@ class RedisBackendTest {
 
     private static void assertWorksWhenRedisComesLater(RedisProcess redis, Settings.Redis settings) {
         try (redis;
-                RedisBackend backend = RedisBackend.built(settings, Optional.empty())) {
+                RedisBackend backend = Samples.backend(settings)) {
             RedisStore store = backend.store();
             assertThat(acquire(store)).matches(Acquisition::isUnavailable);
             assertThat(store.renew(List.of(Samples.renewal(free())))).containsExactly(Renewal.Answer.UNKNOWN);
@@ -115,13 +115,13 @@ class RedisBackendTest {
     @Tag("slow")
     void yamlWithoutTheScriptCache_works() throws Exception {
         try (RedisProcess redis = RedisProcess.started();
-                RedisBackend backend = RedisBackend.built(yaml("""
+                RedisBackend backend = Samples.backend(yaml("""
                         useScriptCache: false
                         threads: 2
                         nettyThreads: 2
                         singleServerConfig:
                           address: "%s"
-                        """.formatted(redis.address())), Optional.empty())) {
+                        """.formatted(redis.address())))) {
             RedisStore store = backend.store();
             Hold hold = free();
 
@@ -134,7 +134,7 @@ class RedisBackendTest {
     void yamlThatCannotBeRead_isRejectedWithoutQuotingIt() throws Exception {
         Settings.Redis settings = yaml("singleServerConfig:\n  password: \"secret\n  address: [");
 
-        assertThatThrownBy(() -> RedisBackend.built(settings, Optional.empty()))
+        assertThatThrownBy(() -> Samples.backend(settings))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasNoCause()
                 .hasMessageNotContaining("secret");
@@ -170,7 +170,7 @@ class RedisBackendTest {
                 "redis://secret:6379?db=1"
             })
     void otherAddress_isRejectedWithoutQuotingIt(String address) {
-        assertThatThrownBy(() -> RedisBackend.built(Samples.settings(address), Optional.empty()))
+        assertThatThrownBy(() -> Samples.backend(address))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("address")
                 .hasMessageNotContaining("secret");
@@ -179,8 +179,7 @@ class RedisBackendTest {
     @Test
     void valkeyAddress_connects() {
         try (RedisProcess redis = RedisProcess.started();
-                RedisBackend backend =
-                        RedisBackend.built(Samples.settings("valkey://127.0.0.1:" + redis.port()), Optional.empty())) {
+                RedisBackend backend = Samples.backend("valkey://127.0.0.1:" + redis.port())) {
             assertThat(acquire(backend.store())).isInstanceOf(Acquisition.Acquired.class);
             assertThat(backend.probe().server()).isEqualTo("Redis at 127.0.0.1:" + redis.port());
         }
@@ -196,10 +195,9 @@ class RedisBackendTest {
                     "PT30S",
                     "idempotent.redis.shared-connection",
                     "false");
-            try (RedisBackend backend = RedisBackend.built(
-                    SettingsReader.read(name -> Optional.ofNullable(settings.get(name)))
-                            .redis(),
-                    Optional.empty())) {
+            try (RedisBackend backend =
+                    Samples.backend(SettingsReader.read(name -> Optional.ofNullable(settings.get(name)))
+                            .redis())) {
                 for (int i = 0; i < 200; i++) {
                     assertThat(acquire(backend.store())).isInstanceOf(Acquisition.Acquired.class);
                 }
@@ -291,10 +289,8 @@ class RedisBackendTest {
     @Test
     void addressesWithTwoDatabases_shareNoRecords() {
         try (RedisProcess redis = RedisProcess.started();
-                RedisBackend one =
-                        RedisBackend.built(Samples.settings(redis.address() + "/1", BOUND), Optional.empty());
-                RedisBackend two =
-                        RedisBackend.built(Samples.settings(redis.address() + "/2", BOUND), Optional.empty())) {
+                RedisBackend one = Samples.backend(Samples.settings(redis.address() + "/1", BOUND));
+                RedisBackend two = Samples.backend(Samples.settings(redis.address() + "/2", BOUND))) {
             redis.repeatUntilScriptless(BOUND, () -> {
                 Hold hold = free();
                 Hold other = new Hold(hold.digest(), hold.fingerprint(), Owner.fresh(), hold.fence());
@@ -377,8 +373,8 @@ class RedisBackendTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "{slot}"})
     void otherPrefix_isRejected(String keyPrefix) {
-        assertThatThrownBy(() -> RedisBackend.built(
-                        of(Optional.of("redis://127.0.0.1:6379"), Optional.empty(), keyPrefix), Optional.empty()))
+        assertThatThrownBy(
+                        () -> Samples.backend(of(Optional.of("redis://127.0.0.1:6379"), Optional.empty(), keyPrefix)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("prefix");
     }

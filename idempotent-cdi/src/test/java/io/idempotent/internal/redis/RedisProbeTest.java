@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.redis;
 
-import java.util.Optional;
-
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -12,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class RedisProbeTest {
     private static final RedisProcess REDIS = RedisProcess.started();
-    private static final RedisBackend CLIENT = RedisBackend.built(Samples.settings(REDIS.address()), Optional.empty());
+    private static final RedisBackend CLIENT = Samples.backend(REDIS.address());
 
     @AfterAll
     static void stop() {

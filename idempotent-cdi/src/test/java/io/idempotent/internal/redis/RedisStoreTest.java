@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class RedisStoreTest extends RedisStoreContract implements InspectionContract {
     private static final RedisProcess REDIS = RedisProcess.started();
-    private static final RedisBackend CLIENT = RedisBackend.built(Samples.settings(REDIS.address()), Optional.empty());
+    private static final RedisBackend CLIENT = Samples.backend(REDIS.address());
 
     /** What is tested is what Redis replies, not how soon. */
     private static final Duration AS_LONG_AS_IT_TAKES = Duration.ofMinutes(1);

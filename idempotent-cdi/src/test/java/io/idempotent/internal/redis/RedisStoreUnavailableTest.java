@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -47,7 +46,7 @@ class RedisStoreUnavailableTest {
     private static final Map<Logger, Level> LEVELS = new HashMap<>();
 
     private final RedisProcess redis = RedisProcess.started();
-    private final RedisBackend client = RedisBackend.built(Samples.settings(redis.address()), Optional.empty());
+    private final RedisBackend client = Samples.backend(redis.address());
     private final RedisStore store = new RedisStore(client.client(), RedisStoreContract.PREFIX, Samples.PATIENCE);
     private Hold hold = free();
 
@@ -258,7 +257,7 @@ class RedisStoreUnavailableTest {
 
     @Test
     void interruptedBeforeTheFirstConnection_keepsTheFlag() {
-        try (RedisBackend unconnected = RedisBackend.built(Samples.settings(redis.address()), Optional.empty())) {
+        try (RedisBackend unconnected = Samples.backend(redis.address())) {
             RedisStore other = new RedisStore(unconnected.client(), RedisStoreContract.PREFIX, Samples.PATIENCE);
             for (int i = 0; i < 3; i++) {
                 Thread.currentThread().interrupt();

@@ -70,4 +70,12 @@ final class Samples {
     static Renewal renewal(Hold hold) {
         return new Renewal(hold, LEASE);
     }
+
+    static RedisBackend backend(String address) {
+        return backend(settings(address));
+    }
+
+    static RedisBackend backend(Settings.Redis settings) {
+        return RedisBackend.built(settings, Optional.empty());
+    }
 }

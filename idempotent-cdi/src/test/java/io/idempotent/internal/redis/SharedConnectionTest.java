@@ -75,7 +75,7 @@ class SharedConnectionTest {
     private static void callUntil(
             BooleanSupplier isEnough, FaultProxy wire, BiFunction<RedisClient, String, SharedConnection> opening)
             throws Exception {
-        try (RedisBackend client = RedisBackend.built(Samples.settings(wire.address(), PATIENCE), Optional.empty());
+        try (RedisBackend client = Samples.backend(Samples.settings(wire.address(), PATIENCE));
                 RedisStore store = new RedisStore(
                         new RedisSender(client::client, Settings.Sharing.ALWAYS, opening),
                         Scripts.load("idempotent:"),
@@ -120,8 +120,7 @@ class SharedConnectionTest {
     @CsvSource({"GET, 0", "UNKNOWN, 1", "NX, 1"})
     void reservation_usesSetWithGet_onlyWhereTheNodeHasShownThatItWorks(String understood, long gets) {
         try (FaultProxy node = FaultProxy.before(REDIS, () -> new SetOption(understood));
-                RedisBackend client =
-                        RedisBackend.built(Samples.settings(node.address(), PATIENCE), Optional.empty())) {
+                RedisBackend client = Samples.backend(Samples.settings(node.address(), PATIENCE))) {
             Eventually.holds(PATIENCE, () -> {
                 long scriptsBefore = REDIS.scriptCalls();
                 long getsBefore = REDIS.calls("get");
@@ -167,8 +166,7 @@ class SharedConnectionTest {
             throws Exception {
         Set<Thread> others = watches();
         try (RedisProcess redis = RedisProcess.started();
-                RedisBackend client =
-                        RedisBackend.built(Samples.settings(redis.address(), PATIENCE), Optional.empty());
+                RedisBackend client = Samples.backend(Samples.settings(redis.address(), PATIENCE));
                 RedisStore store = new RedisStore(
                         new RedisSender(client::client, Settings.Sharing.ALWAYS, opening),
                         Scripts.load("idempotent:"),

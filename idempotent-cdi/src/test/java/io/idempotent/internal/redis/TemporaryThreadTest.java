@@ -35,8 +35,8 @@ class TemporaryThreadTest {
     void callThatConnects_leavesTheThreadLocalsAsTheyWere() throws Exception {
         FastThreadLocal<String> own = new FastThreadLocal<>();
         try (RedisProcess redis = RedisProcess.started();
-                RedisBackend backend = RedisBackend.built(Samples.settings(redis.address()), Optional.empty());
-                RedisBackend other = RedisBackend.built(Samples.settings(redis.address()), Optional.empty())) {
+                RedisBackend backend = Samples.backend(redis.address());
+                RedisBackend other = Samples.backend(redis.address())) {
             Hold wanted = new Hold(Samples.digest(), Samples.FINGERPRINT, Owner.fresh(), OptionalLong.empty());
             assertThat(leftBy(() -> backend.store().acquire(Samples.reservation(wanted))))
                     .isFalse();
@@ -68,7 +68,7 @@ class TemporaryThreadTest {
     }
 
     private static void startAndEnd(RedisProcess redis) {
-        try (RedisBackend backend = RedisBackend.built(Samples.settings(redis.address()), Optional.empty())) {
+        try (RedisBackend backend = Samples.backend(redis.address())) {
             Hold wanted = new Hold(Samples.digest(), Samples.FINGERPRINT, Owner.fresh(), OptionalLong.empty());
             backend.connect(() -> backend.store().acquire(Samples.reservation(wanted)));
         }

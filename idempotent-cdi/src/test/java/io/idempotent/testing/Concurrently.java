@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.testing;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** Runs different calls at the same time. The test kit's {@code Deliveries.atOnce} repeats one call instead. */
+public final class Concurrently {
+    private Concurrently() {}
+
+    /** Passes each number below the count to the call, on a thread of its own, and returns the results in that order. */
+    public static <T> List<T> call(int count, IntFunction<T> call) {
+        List<CompletableFuture<T>> calls = IntStream.range(0, count)
+                .mapToObj(number ->
+                        CompletableFuture.supplyAsync(() -> call.apply(number), task -> new Thread(task).start()))
+                .toList();
+        return calls.stream().map(CompletableFuture::join).toList();
+    }
+}
