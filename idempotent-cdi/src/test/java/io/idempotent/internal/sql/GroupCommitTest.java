@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -200,7 +201,13 @@ class GroupCommitTest extends AbstractSqlTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void lockedRow_holdsUpOnlyItsOwnCall(boolean endsInTime) throws Exception {
-        List<Reservation> calls = fresh(3);
+        // With or without groups, a call that waits for a row in InnoDB also locks the gap before that row (see
+        // GapLockTest). A committed row therefore separates the locked key from the group's lower key.
+        List<Reservation> sorted = fresh(4).stream()
+                .sorted(Comparator.comparing(call -> call.digest().value().hex()))
+                .toList();
+        acquired(sorted.get(1).digest());
+        List<Reservation> calls = List.of(sorted.get(2), sorted.get(0), sorted.get(3));
         other.runs(() -> {
             server().userTransaction().begin();
             fixture.insertOpenly(calls.get(0).digest());
