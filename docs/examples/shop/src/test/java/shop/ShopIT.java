@@ -139,9 +139,12 @@ class ShopIT {
         assertThat(status(numbered("api/invoices", "I-1"))).isEqualTo(204);
         assertThat(status(numbered("api/invoices", "I-1"))).isEqualTo(204);
         assertRunsAndReplays(204, numbered("api/invoices", "I-2").header(KEY, "optional"));
+        assertRunsAndReplays(204, numbered("api/invoices", "I-3").header(KEY, "first-payment"));
+        assertRunsAndReplays(204, numbered("api/invoices", "I-3").header(KEY, "second-payment"));
 
         assertThat(rows("I-1")).isEqualTo(2);
         assertThat(rows("I-2")).isOne();
+        assertThat(rows("I-3")).isEqualTo(2);
         assertThat(get("api/missing-keys/pay-invoice")).isEqualTo("2");
     }
 
