@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ExcerptsTest {
     private static final Pattern EXCERPT = Pattern.compile(
-            "]\\(([^):#\\s]+\\.(?:java|properties|xml|x?html|sql))\\):\\s+```\\w+\\R(.*?)^```$",
+            "]\\(([^):#\\s]+\\.(?:java|js|properties|xml|x?html|sql))\\):\\s+```\\w+\\R(.*?)^```$",
             Pattern.MULTILINE | Pattern.DOTALL);
 
     @Test

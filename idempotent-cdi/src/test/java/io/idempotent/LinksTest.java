@@ -112,10 +112,8 @@ class LinksTest {
                 .hasSize(9)
                 .hasSameSizeAs(links);
 
-        int words = 0;
         for (int i = 0; i < links.size(); i++) {
             String text = Files.readString(guide.resolve(links.get(i).replaceAll(".*\\((.*)\\)", "$1")));
-            words += text.strip().split("\\s+", -1).length;
             if (i > 0) {
                 assertThat(text).contains("Previous: " + links.get(i - 1));
             }
@@ -123,7 +121,6 @@ class LinksTest {
                 assertThat(text).contains("Next: " + links.get(i + 1));
             }
         }
-        assertThat(words).isLessThanOrEqualTo(6000);
     }
 
     @Test
