@@ -37,7 +37,10 @@ class GoldenChecksumsTest {
             entry("application-1.3", "b603c7cd6abd9360fdd473ef3dac3d5caef9e3955c34af1325c44b835e649a9c"),
             entry("7c5a13d8", "9272f4136ab9b3b9981e49a5251ef31254c74039c29497fe55b3b5097f5846e3"),
             entry("7c5a13d8-level-1.3", "6178672941ae096512ac15162b7eb4cb948d9cd040ab4cb1da387ce1c5a3c61b"),
-            entry("7c5a13d8-encrypted", "43398118396717e20ee66ba9adeb47f8adcad7d62a3ddf71d3c76ce686c91534"));
+            entry("7c5a13d8-encrypted", "43398118396717e20ee66ba9adeb47f8adcad7d62a3ddf71d3c76ce686c91534"),
+            entry("94eb603c", "a425f9a97cbdcec4fc28cee1a6d844211bae811a71ea2fc78db7438d539848c3"),
+            entry("94eb603c-level-1.3", "52e29e37547efb3cd85e1a2ba428f3225096af362dc6e1f757bc161dcdc13bf9"),
+            entry("94eb603c-encrypted", "9fdea5f699976e9af0c0d33fcec37ad032e26781c2e76a0f09789ae57be6d279"));
 
     @Test
     void noFile_isChangedOrRemoved() throws Exception {

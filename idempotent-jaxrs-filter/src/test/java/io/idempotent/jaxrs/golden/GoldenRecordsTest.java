@@ -50,7 +50,7 @@ class GoldenRecordsTest {
 
     @Test
     void recordsOfTheLastRelease_areReplayed() throws Exception {
-        recordsOfARelease_areReplayed("7c5a13d8-encrypted", Store.H2);
+        recordsOfARelease_areReplayed("94eb603c-encrypted", Store.H2);
     }
 
     @Tag("slow")
