@@ -2,28 +2,93 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.bridge;
 
-import jakarta.enterprise.context.Dependent;
-import jakarta.enterprise.inject.Instance;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Member;
+import java.lang.reflect.Type;
+import java.util.Set;
 
-/** A bean that is looked up for one use. An {@code Instance} retains each dependent bean until that is destroyed. */
-public record BorrowedBean<T>(Instance.Handle<T> handle) implements AutoCloseable {
-    public static <T> BorrowedBean<T> of(Instance<T> beans) {
-        return new BorrowedBean<>(beans.getHandle());
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.context.spi.CreationalContext;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.spi.Annotated;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanContainer;
+import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.InjectionPoint;
+
+import io.idempotent.internal.platform.Quarkus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A bean that is looked up for one use. Closing it destroys the dependent objects that the lookup has created, and
+ * nothing else.
+ *
+ * <p>An {@code Instance} cannot do that. It retains each dependent bean until {@code destroy} is called. But if a
+ * dependent producer has returned the client proxy of another bean, {@code destroy} destroys that other bean, which the
+ * application is still using.
+ */
+public final class BorrowedBean<T> implements AutoCloseable {
+    private final T reference;
+    private final Runnable release;
+
+    /** Borrows the one bean that {@code selection} resolves to. */
+    public BorrowedBean(BeanContainer container, Class<T> type, Instance<T> selection) {
+        Bean<T> bean = selection.getHandle().getBean();
+        CreationalContext<T> dependents = container.createCreationalContext(bean);
+        // A dependent bean may inject its InjectionPoint, which would be null with getReference.
+        Object found = container instanceof BeanManager manager
+                ? manager.getInjectableReference(new Lookup(type, bean.getQualifiers()), dependents)
+                : container.getReference(bean, type, dependents);
+        this.reference = type.cast(found);
+        boolean mustDestroyBean = bean.getScope().equals(Dependent.class) && Quarkus.releaseSparesTheBean(dependents);
+        this.release = mustDestroyBean ? () -> bean.destroy(reference, dependents) : dependents::release;
     }
 
     public T get() {
-        return handle.get();
+        return reference;
     }
 
-    /** Closing the handle itself could also destroy a bean that others share. */
     @Override
     public void close() {
-        if (handle.getBean().getScope().equals(Dependent.class)) {
-            try {
-                handle.destroy();
-            } catch (UnsupportedOperationException builtIn) {
-                // A container can refuse to destroy its own beans, such as the Principal, which it does not retain.
-            }
+        release.run();
+    }
+
+    /** Describes a lookup that belongs to no bean, like one through {@code CDI.current()}. */
+    private record Lookup(Type type, Set<Annotation> qualifiers) implements InjectionPoint {
+
+        @Override
+        public Type getType() {
+            return type;
+        }
+
+        @Override
+        public Set<Annotation> getQualifiers() {
+            return qualifiers;
+        }
+
+        @Override
+        public @Nullable Bean<?> getBean() {
+            return null;
+        }
+
+        @Override
+        public @Nullable Member getMember() {
+            return null;
+        }
+
+        @Override
+        public @Nullable Annotated getAnnotated() {
+            return null;
+        }
+
+        @Override
+        public boolean isDelegate() {
+            return false;
+        }
+
+        @Override
+        public boolean isTransient() {
+            return false;
         }
     }
 }

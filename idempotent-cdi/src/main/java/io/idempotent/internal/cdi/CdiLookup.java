@@ -67,8 +67,8 @@ final class CdiLookup implements ServerLookup {
 
     /** Runs the work in a request context, which is activated unless the thread already has one. */
     <T> T inRequestContext(Callable<T> work) throws Exception {
-        try (BorrowedBean<RequestContextController> controller =
-                BorrowedBean.of(beans.select(RequestContextController.class))) {
+        try (BorrowedBean<RequestContextController> controller = new BorrowedBean<>(
+                container, RequestContextController.class, beans.select(RequestContextController.class))) {
             RequestContextController context = controller.get();
             boolean opened = context.activate();
             try {
@@ -82,7 +82,8 @@ final class CdiLookup implements ServerLookup {
     }
 
     private Verdict reconcileInContext(DoubtfulAttempt attempt) throws Exception {
-        try (BorrowedBean<Reconciler> reconciler = BorrowedBean.of(reconciler(attempt.operation()))) {
+        try (BorrowedBean<Reconciler> reconciler =
+                new BorrowedBean<>(container, Reconciler.class, reconciler(attempt.operation()))) {
             return reconciler.get().reconcile(attempt);
         }
     }
@@ -155,7 +156,7 @@ final class CdiLookup implements ServerLookup {
         if (found.isUnsatisfied()) {
             return Optional.empty();
         }
-        try (BorrowedBean<T> bean = BorrowedBean.of(found)) {
+        try (BorrowedBean<T> bean = new BorrowedBean<>(container, type, found)) {
             return reader.apply(bean.get());
         }
     }

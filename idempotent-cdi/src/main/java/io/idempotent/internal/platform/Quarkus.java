@@ -14,7 +14,8 @@ import io.idempotent.internal.settings.Warnings;
  * Detects Quarkus and ArC, its CDI container, which differ from other servers. The deployment checks run at build time
  * there, and ArC intercepts self-invocation and ignores {@code beans.xml}.
  *
- * <p>Products: Quarkus 3.33. Tests: {@code LiteTest}, {@code QuarkusIT}, {@code IntervalJobsIT}.
+ * <p>Products: Quarkus 3.33. Tests: {@code LiteTest}, {@code QuarkusIT}, {@code IntervalJobsIT},
+ * {@code ApplicationBeansIT}.
  */
 public final class Quarkus {
     /**
@@ -80,6 +81,22 @@ public final class Quarkus {
                                     + " Scheduler.pause() in an observer of ShutdownEvent"),
                     failure);
         }
+    }
+
+    /**
+     * Returns whether the application has the transaction registry of Quarkus. If one interposed {@code afterCompletion}
+     * throws, that registry skips the remaining ones.
+     */
+    public static boolean maySkipCompletionCallbacks() {
+        return ServerLookup.hasClass("io.quarkus.narayana.jta.QuarkusTransaction");
+    }
+
+    /**
+     * Returns whether releasing this {@code CreationalContext} destroys only what was injected into a dependent bean.
+     * Other containers also destroy the bean that was looked up with the context.
+     */
+    public static boolean releaseSparesTheBean(Object creationalContext) {
+        return isArc(creationalContext);
     }
 
     /** Returns whether the container is ArC, judging by the class of any object that the container has created. */

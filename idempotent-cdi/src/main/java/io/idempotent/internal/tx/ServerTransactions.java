@@ -6,8 +6,10 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
+import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 
+import io.idempotent.internal.platform.Quarkus;
 import io.idempotent.internal.settings.ServerLookup;
 import io.idempotent.internal.state.Transaction;
 
@@ -55,7 +57,12 @@ public final class ServerTransactions {
      * and most have no such bean.
      */
     public static Optional<TransactionSynchronizationRegistry> registry(ServerLookup server) {
-        return server.bean(TransactionSynchronizationRegistry.class)
+        Optional<TransactionSynchronizationRegistry> found = server.bean(TransactionSynchronizationRegistry.class)
                 .or(() -> server.jndi(TransactionSynchronizationRegistry.class, REGISTRY));
+        if (found.isEmpty() || !Quarkus.maySkipCompletionCallbacks()) {
+            return found;
+        }
+        Optional<TransactionManager> manager = server.bean(TransactionManager.class);
+        return manager.isEmpty() ? found : Optional.of(new NotifyingRegistry(found.get(), manager.get()));
     }
 }

@@ -14,6 +14,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.ext.MessageBodyWriter;
 import jakarta.ws.rs.ext.Providers;
 
+import io.idempotent.internal.bridge.BorrowedBean;
 import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.jaxrs.internal.log.Warnings;
@@ -54,9 +55,17 @@ public final class WildFlyJson {
         if (ConfigProvider.getConfig().getConfigValue(PARAMETER).getSourceOrdinal() >= ConfigSource.DEFAULT_ORDINAL) {
             return true;
         }
+        CDI<Object> beans = CDI.current();
+        try (BorrowedBean<RequestContextController> controller = new BorrowedBean<>(
+                beans.getBeanContainer(),
+                RequestContextController.class,
+                beans.select(RequestContextController.class))) {
+            return isInWebXml(controller.get());
+        }
+    }
+
+    private static boolean isInWebXml(RequestContextController request) {
         // The ServletContext bean needs a request context, which a deployment does not have.
-        RequestContextController request =
-                CDI.current().select(RequestContextController.class).get();
         request.activate();
         try (InputStream webXml =
                 CDI.current().select(ServletContext.class).get().getResourceAsStream("/WEB-INF/web.xml")) {

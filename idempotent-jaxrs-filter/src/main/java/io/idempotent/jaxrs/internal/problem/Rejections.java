@@ -57,7 +57,8 @@ public final class Rejections {
         if (renderer.isAmbiguous()) {
             return unchanged(document, "there are several beans of this type; leave one", null);
         }
-        try (BorrowedBean<RejectionRenderer> bean = BorrowedBean.of(renderer)) {
+        try (BorrowedBean<RejectionRenderer> bean =
+                new BorrowedBean<>(CDI.current().getBeanContainer(), RejectionRenderer.class, renderer)) {
             Response.ResponseBuilder builder = Response.fromResponse(document);
             bean.get().render(rejection, builder);
             Response own = builder.build();

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.existing;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import io.idempotent.it.scenarios.added.DependentExtensions;
+import io.idempotent.it.scenarios.added.ExtendedResource;
+import io.idempotent.it.scenarios.added.Extensions;
+import io.idempotent.it.scenarios.added.ProducedExtensions;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.Http;
+import io.idempotent.it.server.OpenLibertyServer;
+import io.idempotent.it.server.PayaraMicroServer;
+import io.idempotent.it.server.QuarkusServer;
+import io.idempotent.it.server.ServerProcess;
+import io.idempotent.it.server.WildFlyServer;
+import io.idempotent.testing.Eventually;
+import io.idempotent.testing.Jdk;
+import io.idempotent.testing.RedisProcess;
+import io.idempotent.testing.archive.Libraries;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+/** The library leaves the application's beans intact, and the application's callbacks do not disturb the library. */
+@Tag("slow")
+class ApplicationBeansIT {
+    private static final String READY = "api/extended/live";
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    static Stream<ServerProcess> serversWithWeld() {
+        return Stream.of(
+                new PayaraMicroServer("Payara beans", "payara-micro", Jdk.from(17)),
+                new WildFlyServer("WildFly beans", "wildfly", Jdk.from(17)),
+                new OpenLibertyServer("Open Liberty beans", Jdk.from(17)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("serversWithWeld")
+    void weld(ServerProcess server) {
+        List<Deployment> wars =
+                List.of(war("dependent", DependentExtensions.class), war("produced", ProducedExtensions.class));
+        server.start(Map.of(), wars);
+
+        assertThat(wars).allSatisfy(war -> assertOnlyDependentBeansAreDestroyed(new Http(server.address(war))));
+    }
+
+    private static Deployment war(String name, Class<?> extensions) {
+        WebArchive war = ExistingApplicationIT.war(name, Libraries.own(), "idempotent.reconcile.interval=1s")
+                .addClasses(extensions, Extensions.class, ExtendedResource.class, OneApplication.class);
+        return Deployment.of(name, war, READY);
+    }
+
+    /** The first application has the producers. The second has the dependent bean, and Redis in front of the database. */
+    @ParameterizedTest
+    @ValueSource(strings = {"existing-with-library", "existing-with-redisson"})
+    void quarkus(String module) {
+        try (RedisProcess redis = RedisProcess.started();
+                ServerProcess server = new QuarkusServer("Quarkus beans " + module, Jdk.from(17), module)) {
+            Deployment program = new Deployment("", Path.of(""), READY);
+            server.start(
+                    Map.of("TEST_REDIS", redis.address(), "IDEMPOTENT_RECONCILE_INTERVAL", "1s"), List.of(program));
+            Http http = new Http(server.address(program));
+
+            assertAll(
+                    () -> assertOnlyDependentBeansAreDestroyed(http),
+                    () -> assertThat(List.of("header", "own", "joined", "claimed", "stage"))
+                            .allSatisfy(call -> assertThrowingCallbackLocksNoKey(http, call)));
+        }
+    }
+
+    private static void assertOnlyDependentBeansAreDestroyed(Http http) {
+        // The library looks some beans up once, and retains them. The first round creates those.
+        useEachBean(http);
+        int retained = Integer.parseInt(http.get("extended/live"));
+
+        useEachBean(http);
+
+        assertThat(http.get("extended/live")).asInt().isEqualTo(retained);
+        assertThat(http.get("extended/destroyed")).isEqualTo("0");
+    }
+
+    private static void useEachBean(Http http) {
+        String key = UUID.randomUUID().toString();
+        assertThat(List.of("ann", "bob"))
+                .map(user -> Http.text(http.call("extended/order/" + user + "/" + key)))
+                .containsExactly("ordered for ann", "ordered for bob");
+        assertThat(List.of("tea", "tea", "milk"))
+                .map(body -> Http.text(http.keyed("extended/echo", key, body)))
+                .containsExactly("tea", "tea", "rendered");
+        Eventually.holds(
+                PATIENCE, () -> Http.text(http.call("extended/charge/" + key)).equals("reconciled"));
+    }
+
+    private static void assertThrowingCallbackLocksNoKey(Http http, String call) {
+        String key = UUID.randomUUID().toString();
+        String path = "callbacks/" + call + "/" + key;
+
+        assertThat(http.keyed(path, key, "").statusCode()).isEqualTo(500);
+        assertThat(Http.text(http.keyed(path, key, "")))
+                .as("the retry after the rollback")
+                .isEqualTo("run 2");
+        assertThat(Http.text(http.keyed(path, key, "")))
+                .as("the duplicate after the commit")
+                .isEqualTo("run 2");
+    }
+}
