@@ -36,6 +36,9 @@ public final class Schema {
      */
     private static final Duration PAUSE = Duration.ofMillis(250);
 
+    /** A table that has no primary key after this time was created without one, which a later check reports. */
+    private static final Duration PRIMARY_KEY_WAIT = Duration.ofSeconds(10);
+
     private final SqlDatabase database;
     private final SchemaScripts scripts;
     private final int maxResult;
@@ -150,7 +153,9 @@ public final class Schema {
     @SuppressWarnings("try") // the resource is only there to be closed
     private void createOnce(Connection connection, Tables tables) throws SQLException, InterruptedException {
         List<String> pending = pending(connection, tables);
-        if (pending.isEmpty()) {
+        // A database can show a new table before its primary key. So another node may be at its last statement although
+        // nothing is missing, and this node must wait for the lock before it checks the tables.
+        if (pending.isEmpty() && !SchemaLock.isHeld(connection, database.tableNames())) {
             return;
         }
         if (!connection.getAutoCommit()) {
@@ -171,8 +176,22 @@ public final class Schema {
                 pending.stream()
                         .filter(ddl -> ddl.contains(TableNames.DEFAULT.series() + " ("))
                         .toList());
+        awaitKeyOfLockTable(tables);
         try (SchemaLock lock = SchemaLock.acquire(connection, database.tableNames(), SchemaLock.ABANDONED_AFTER)) {
             run(connection, pending(connection, tables));
+        }
+    }
+
+    /**
+     * Waits while another node is creating the first table of an empty database, which no lock can guard. Until that
+     * table has its primary key, several nodes could insert the row of the lock.
+     */
+    private void awaitKeyOfLockTable(Tables tables) throws SQLException, InterruptedException {
+        long begin = System.nanoTime();
+        while (!tables.exists(database.tableNames().reservation())
+                && !tables.withoutPrimaryKey().isEmpty()
+                && System.nanoTime() - begin < PRIMARY_KEY_WAIT.toNanos()) {
+            SchemaLock.pause(PAUSE);
         }
     }
 

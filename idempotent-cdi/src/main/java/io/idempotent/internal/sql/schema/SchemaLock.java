@@ -72,6 +72,12 @@ final class SchemaLock implements AutoCloseable {
         }
     }
 
+    /** Returns whether a node holds the lock. Connections without auto-commit do not use the lock. */
+    static boolean isHeld(Connection connection, TableNames tables) throws SQLException {
+        return connection.getAutoCommit()
+                && new SchemaLock(connection, tables).holder().isPresent();
+    }
+
     private void awaitRelease(OptionalLong holder, Duration abandonedAfter) throws SQLException, InterruptedException {
         long since = System.nanoTime();
         while (holder().equals(holder)) {

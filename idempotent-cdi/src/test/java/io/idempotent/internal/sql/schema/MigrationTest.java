@@ -10,6 +10,7 @@ import java.sql.DriverManager;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,7 @@ import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
+import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.TestDatabase;
@@ -257,6 +259,51 @@ class MigrationTest extends AbstractSqlTest {
         dropTables();
 
         assertComparesByName(startAtOnce().get(0), 1);
+    }
+
+    /** H2 shows a table before its primary key. The node that creates the last table still holds the lock then. */
+    @Test
+    void lastTableWithoutItsPrimaryKeyYet_isAwaited() throws Exception {
+        started(SchemaMode.CREATE);
+        try (Connection connection = server().dataSource().getConnection()) {
+            SchemaLock ofCreatingNode = SchemaLock.acquire(connection, TableNames.DEFAULT, Duration.ZERO);
+            dropPrimaryKey("lease");
+
+            Future<SqlStore> node = startUntilItPauses();
+            server().execute("ALTER TABLE idempotency_lease ADD PRIMARY KEY (reservation_id)");
+            ofCreatingNode.close();
+
+            assertComparesByName(node.get(), 1);
+        }
+        assertThat(warnings).isEmpty();
+    }
+
+    /** The first table holds the lock, which excludes nobody without the primary key. */
+    @Test
+    void firstTableWithoutItsPrimaryKeyYet_isAwaited() throws Exception {
+        server().execute("DROP TABLE idempotency_lease, idempotency_reservation");
+        dropPrimaryKey("series");
+
+        Future<SqlStore> node = startUntilItPauses();
+        server().execute("ALTER TABLE idempotency_series ADD PRIMARY KEY (digest)");
+
+        assertComparesByName(node.get(), 1);
+        assertThat(warnings).isEmpty();
+    }
+
+    private void dropPrimaryKey(String table) {
+        String key = database == TestDatabase.POSTGRESQL ? "CONSTRAINT pk_idem_" + table : "PRIMARY KEY";
+        server().execute("ALTER TABLE idempotency_" + table + " DROP " + key);
+    }
+
+    /** Starts a node on another thread, and returns when that node waits for another node, or has started. */
+    private Future<SqlStore> startUntilItPauses() throws Exception {
+        Thread thread = other.does(Thread::currentThread);
+        Future<SqlStore> node = other.begins(() -> started(SchemaMode.CREATE));
+        Eventually.holds(
+                Duration.ofMinutes(1),
+                () -> node.isDone() || Arrays.toString(thread.getStackTrace()).contains("SchemaLock.pause"));
+        return node;
     }
 
     private List<SqlStore> startAtOnce() throws Exception {
