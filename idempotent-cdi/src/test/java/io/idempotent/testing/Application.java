@@ -63,18 +63,24 @@ public final class Application implements AutoCloseable {
         return start(database, JtaServer.pool(database.newUrl(), 120), settings, beans);
     }
 
-    /** Starts beside other nodes on one Redis. Each has a class loader of its own, as the configuration goes by class loaders. */
+    /** Starts beside other nodes on one Redis. */
     public static Application startNode(
             TestDatabase database, AgroalDataSource source, RedisProcess redis, Class<?>... beans) {
+        return startNode(
+                database,
+                source,
+                Map.of("idempotent.datasource", "default", "idempotent.redis.address", redis.address()),
+                beans);
+    }
+
+    /** Starts beside other nodes. Each gets its own class loader, because a class loader has one configuration. */
+    public static Application startNode(
+            TestDatabase database, AgroalDataSource source, Map<String, String> settings, Class<?>... beans) {
         Thread thread = Thread.currentThread();
         ClassLoader own = thread.getContextClassLoader();
         thread.setContextClassLoader(new URLClassLoader(new URL[0], own));
         try {
-            return start(
-                    database,
-                    source,
-                    Map.of("idempotent.datasource", "default", "idempotent.redis.address", redis.address()),
-                    beans);
+            return start(database, source, settings, beans);
         } finally {
             thread.setContextClassLoader(own);
         }

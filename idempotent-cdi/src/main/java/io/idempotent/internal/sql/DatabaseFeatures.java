@@ -38,6 +38,8 @@ public record DatabaseFeatures(
         XA_BRANCHES,
         /** The transaction manager can report a failed commit as a success, so {@link LostCommits} checks commits. */
         LOST_COMMITS,
+        /** Several schemas have the library's tables, so two threads may reach different tables with one statement. */
+        SEVERAL_SCHEMAS,
         /** The database user may read the id of a transaction. */
         TRANSACTION_IDS
     }

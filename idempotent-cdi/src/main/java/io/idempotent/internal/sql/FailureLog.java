@@ -7,8 +7,8 @@ import java.sql.SQLNonTransientConnectionException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
@@ -19,6 +19,7 @@ import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.store.MisconfiguredStoreException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Logs the database errors that make calls fail as unavailable. Each cause is logged at most once a minute, however
@@ -37,7 +38,10 @@ final class FailureLog {
     private final LongSupplier ticker;
     private final AtomicLong failingSince = new AtomicLong(NOT_FAILING);
     private final LogThrottle throttle;
-    private final AtomicBoolean isDown = new AtomicBoolean();
+
+    /** The error with which the current series of failures was logged, until a statement succeeds. */
+    private final AtomicReference<@Nullable SQLException> loggedError = new AtomicReference<>();
+
     private volatile DatasourceName datasource = DatasourceName.DEFAULT;
 
     FailureLog(LongSupplier ticker) {
@@ -54,7 +58,7 @@ final class FailureLog {
      * quotes no data.
      */
     Exception report(Exception failure) {
-        report(failure, "Its own log has the details");
+        report(failure, "The logs of the database and the pool have the details");
         return RedactedSqlError.redact(failure);
     }
 
@@ -66,8 +70,7 @@ final class FailureLog {
         List<SQLException> errors = RedactedSqlError.databaseErrors(failure);
         String text = "The transaction gets no connection of " + datasource.place() + " ("
                 + errors.get(errors.size() - 1).getMessage() + ")";
-        boolean isReachable = errors.stream()
-                .noneMatch(error -> String.valueOf(error.getSQLState()).matches("08...|57..."));
+        boolean isReachable = errors.stream().noneMatch(FailureLog::isOutage);
         if (isReachable && isTransactionOpen && ServerNames.needsXa(failure)) {
             Problem needsXa = new Problem(Message.SECOND_DATASOURCE, datasource.place(), ServerNames.XA_REMEDY);
             log(needsXa);
@@ -124,19 +127,14 @@ final class FailureLog {
     private void report(Exception failure, SQLException error, String details) {
         String cause =
                 error.getClass().getName() + ", SQLState " + error.getSQLState() + ", code " + error.getErrorCode();
-        if (isOutage(error)) {
-            RedactedSqlError.log(System.Logger.Level.DEBUG, "The database is unavailable", failure);
+        if (mayBeOutage(error)) {
+            RedactedSqlError.log(System.Logger.Level.DEBUG, "A call to the database failed", failure);
             // A pool can alternate between broken and new connections, so the throttle applies unless the outage lasts.
-            failingSince.compareAndSet(NOT_FAILING, ticker.getAsLong());
-            long since = failingSince.get();
-            boolean lasts = since != NOT_FAILING && ticker.getAsLong() - since > TimeUnit.SECONDS.toNanos(1);
-            if (!isDown.get() && (throttle.isDue(cause) || lasts) && isDown.compareAndSet(false, true)) {
+            boolean isLastingOutage = isOutage(error) && hasFailedForASecond();
+            boolean isDue = loggedError.get() == null && (throttle.isDue(cause) || isLastingOutage);
+            if (isDue && loggedError.compareAndSet(null, error)) {
                 Warnings.log(new Problem(
-                        Message.DATABASE_FAILED,
-                        datasource.place(),
-                        "the database failed (" + cause + reason(error)
-                                + "). Calls that need it are rejected as unavailable until it is back. " + details
-                                + "."));
+                        Message.DATABASE_FAILED, datasource.place(), describe(error, cause) + details + "."));
             }
         } else if (throttle.isDue(cause)) {
             Warnings.log(
@@ -149,11 +147,21 @@ final class FailureLog {
         }
     }
 
-    /** A pool that gets no connection reports no SQLState. The others are a broken connection, and a server's shutdown. */
-    static boolean isOutage(SQLException error) {
-        return error.getSQLState() == null
-                || error.getSQLState().matches("08...|57P..")
+    private boolean hasFailedForASecond() {
+        failingSince.compareAndSet(NOT_FAILING, ticker.getAsLong());
+        long since = failingSince.get();
+        return since != NOT_FAILING && ticker.getAsLong() - since > TimeUnit.SECONDS.toNanos(1);
+    }
+
+    /** Returns whether the driver reports a failed connection, or the server's shutdown. */
+    private static boolean isOutage(SQLException error) {
+        return String.valueOf(error.getSQLState()).matches("08...|57P..")
                 || error instanceof SQLNonTransientConnectionException;
+    }
+
+    /** Some pools report an outage without an SQLState. But so does a full pool, and some drivers after a timeout. */
+    static boolean mayBeOutage(SQLException error) {
+        return isOutage(error) || error.getSQLState() == null;
     }
 
     /** Notes that a statement has succeeded, which ends an outage. */
@@ -161,16 +169,23 @@ final class FailureLog {
         if (failingSince.get() != NOT_FAILING) {
             failingSince.set(NOT_FAILING);
         }
-        if (isDown.get() && isDown.compareAndSet(true, false)) {
-            System.getLogger("io.idempotent")
-                    .log(System.Logger.Level.INFO, "The database of " + datasource.place() + " responds again.");
+        SQLException ended = loggedError.get();
+        if (ended != null && loggedError.compareAndSet(ended, null)) {
+            String text = isOutage(ended)
+                    ? "The database of " + datasource.place() + " responds again."
+                    : "Calls to the database of " + datasource.place() + " succeed again.";
+            System.getLogger("io.idempotent").log(System.Logger.Level.INFO, text);
         }
     }
 
-    private static String reason(SQLException error) {
-        if (error.getSQLState() == null) {
-            return ": the pool has no working connection";
+    private static String describe(SQLException error, String cause) {
+        if (!isOutage(error)) {
+            return "a call to the database failed (" + cause + "), and the error does not say why. The pool may be"
+                    + " exhausted or unable to connect, or a statement may have met a lock or timed out. The affected"
+                    + " calls are rejected as unavailable. ";
         }
-        return RedactedSqlError.redact(error) instanceof RedactedSqlError ? "" : ": " + error.getMessage();
+        boolean mayQuoteData = RedactedSqlError.redact(error) instanceof RedactedSqlError;
+        return "the database failed (" + cause + (mayQuoteData ? "" : ": " + error.getMessage())
+                + "). Calls that need it are rejected as unavailable until it is back. ";
     }
 }

@@ -17,7 +17,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.idempotent.internal.sql.Dialect.Fault;
-import io.idempotent.internal.sql.Session.SqlFunction;
 import io.idempotent.internal.sql.statement.Parameters;
 import io.idempotent.internal.sql.statement.Sql;
 import io.idempotent.internal.sql.statement.SqlStatement;
@@ -76,11 +75,14 @@ final class ReservationWriter {
     /**
      * Inserts the rows of a group, and returns the results of those calls that need not try alone. The group forms only
      * when its leader has a connection, so it grows while the pool is busy, and the routing has been checked by then.
+     *
+     * <p>A group never uses auto-commit mode. Galera repeats an auto-commit statement after a conflict, and the client
+     * still gets the rows that the undone try has returned. Calls would then run without holding their keys.
      */
     private Map<Owner, Insertion> lead(Supplier<List<ReservationWriter>> waiting) throws Exception {
         List<ReservationWriter> group = new ArrayList<>();
         try {
-            return database.reserving(session -> {
+            return database.inNewTransaction(session -> {
                 if (group.isEmpty() && database.groupsReservations()) {
                     group.addAll(waiting.get());
                 }
@@ -89,31 +91,25 @@ final class ReservationWriter {
                         : Map.of(reservation.owner(), insertAlone(session));
             });
         } catch (Exception failure) {
-            boolean isUnexplained = database.fault(failure) == Fault.OTHER;
-            if (group.size() < 2 || (isUnexplained && hasTimedOut())) {
+            if (group.size() < 2) {
                 throw failure;
             }
-            // The cause may be one row, one connection or the leader's thread. If the group has committed after all,
-            // each call finds its row, and recognizes it by the owner.
+            // The cause may be one row, one connection or the leader's thread. Even a timeout does not prove an outage,
+            // so each call tries alone. If the group has committed after all, a call recognizes its row by the owner.
+            boolean isUnexplained = database.fault(failure) == Fault.OTHER;
             group.forEach(call -> call.mayBeLockedByOwnGroup = isUnexplained);
             return Map.of();
         }
     }
 
-    /** Returns whether the database was silent for so long that trying alone would double the wait in an outage. */
-    private boolean hasTimedOut() {
-        return System.nanoTime() - connectedAt > database.options().lockWait().toNanos()
-                && !Thread.currentThread().isInterrupted();
-    }
-
-    /** Inserts each key once, and in the order of the digests, so that the groups of two nodes cannot deadlock. */
+    /** Inserts each key once, and in the order of the digests, so that the inserts of two groups cannot deadlock. */
     private Map<Owner, Insertion> insertGroup(Session session, List<ReservationWriter> group) throws SQLException {
         Map<String, Parameters> rows = new TreeMap<>();
         group.forEach(call -> rows.putIfAbsent(call.reservation.digest().value().hex(), call.newRow()));
         Dialect.GroupInsert statement = database.dialect().groupInsert().orElseThrow();
-        Map<Owner, Insertion> inserted =
-                send(session, group, any -> statement.run(session, List.copyOf(rows.values()))).stream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        group.forEach(call -> call.connectedAt = System.nanoTime());
+        Map<Owner, Insertion> inserted = statement.run(session, List.copyOf(rows.values())).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         LOG.log(
                 System.Logger.Level.DEBUG,
                 () -> "A group of " + group.size() + " calls inserts " + inserted.size() + " rows");
@@ -123,24 +119,16 @@ final class ReservationWriter {
 
     private Insertion insertAlone(Session session) throws SQLException {
         Optional<Sql> async = database.dialect().asyncReserve().filter(any -> reservation.commitsAsync());
-        Insertion insertion = send(
-                session,
-                List.of(this),
-                any -> async.isPresent()
-                        ? Insertion.of(session.insert(async.get(), newRow()))
-                        : database.dialect().reserve(session, newRow()));
-        wrote.compareAndSet(false, insertion instanceof Insertion.Inserted);
-        return insertion;
-    }
-
-    private <T> T send(Session session, List<ReservationWriter> calls, SqlFunction<Session, T> insert)
-            throws SQLException {
-        calls.forEach(call -> call.connectedAt = System.nanoTime());
+        connectedAt = System.nanoTime();
         boolean commits = session.isAutoCommit();
         try {
-            return insert.apply(session);
+            Insertion insertion = async.isPresent()
+                    ? Insertion.of(session.insert(async.get(), newRow()))
+                    : database.dialect().reserve(session, newRow());
+            wrote.compareAndSet(false, insertion instanceof Insertion.Inserted);
+            return insertion;
         } catch (SQLException failure) {
-            calls.forEach(call -> call.wrote.compareAndSet(false, commits && mayHaveCommitted(failure)));
+            wrote.compareAndSet(false, commits && mayHaveCommitted(failure));
             throw failure;
         }
     }
@@ -208,7 +196,15 @@ final class ReservationWriter {
         return Duration.ofNanos(connectedAt - begunAt);
     }
 
-    /** Returns whether the call's group has failed in a way that can leave its transaction open in the database. */
+    /**
+     * Returns whether the call's group has failed in a way that can leave its transaction open in the database. A lock
+     * on the key then does not prove that another call is running, and the reply "in progress" would make a call with
+     * {@code SKIP} lose its event.
+     *
+     * <p>This stays true for the rest of this one reservation, because the client cannot see when the database ends that
+     * transaction. Finding another call's row proves nothing either: a group can lock an existing row, too. A retry has a
+     * new {@code ReservationWriter}.
+     */
     boolean mayBeLockedByOwnGroup() {
         return mayBeLockedByOwnGroup;
     }

@@ -467,7 +467,7 @@ public final class SqlDatabase implements Session.Runner {
         try {
             return step.call();
         } catch (Exception failure) {
-            throw FailureLog.mainError(failure).filter(FailureLog::isOutage).isPresent()
+            throw FailureLog.mainError(failure).filter(FailureLog::mayBeOutage).isPresent()
                     ? reported(failure)
                     : RedactedSqlError.redact(failure);
         }
@@ -531,10 +531,11 @@ public final class SqlDatabase implements Session.Runner {
         return source;
     }
 
-    /** Returns whether reservations may share a transaction, which requires that all threads reach one database. */
+    /** Returns whether reservations may share a transaction, which requires that all threads reach the same tables. */
     boolean groupsReservations() {
         return !options.groupWait().isZero()
                 && route.isFixed()
+                && !has(Feature.SEVERAL_SCHEMAS)
                 && dialect.groupInsert().isPresent();
     }
 

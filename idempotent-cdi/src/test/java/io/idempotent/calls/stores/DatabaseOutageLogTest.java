@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 import io.idempotent.Idempotency;
 import io.idempotent.IdempotentOperation;
@@ -30,6 +31,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 @Tag("slow")
 class DatabaseOutageLogTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    /** The words depend on whether the first error, which may be the pool's own, has an SQLState. */
+    private static final Pattern END_OF_OUTAGE = Pattern.compile("(responds|succeed) again");
 
     private volatile boolean isDown;
 
@@ -57,7 +61,7 @@ class DatabaseOutageLogTest {
                 assertThatThrownBy(call).isInstanceOf(StoreUnavailableException.class);
                 Eventually.pause(Duration.ofMillis(500));
             }
-            assertThat(log.said()).noneMatch(line -> line.contains("responds again"));
+            assertThat(log.said()).noneMatch(END_OF_OUTAGE.asPredicate());
             isDown = false;
             Eventually.holds(TIMEOUT, () -> catchThrowable(call) == null);
 
@@ -66,11 +70,9 @@ class DatabaseOutageLogTest {
                     .filteredOn(line -> line.startsWith("IDEMPOTENT-385"))
                     .singleElement()
                     .asString()
-                    .containsAnyOf("SQLState 08", "no working connection");
+                    .containsAnyOf("SQLState 08", "unable to connect");
             assertThat(log.messages()).as("warnings with their stack traces").isEqualTo(log.warnings());
-            assertThat(log.said())
-                    .filteredOn(line -> line.contains("responds again"))
-                    .hasSize(1);
+            assertThat(log.said()).filteredOn(END_OF_OUTAGE.asPredicate()).hasSize(1);
         }
     }
 

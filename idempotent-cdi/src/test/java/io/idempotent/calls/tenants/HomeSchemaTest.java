@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.idempotent.StoreUnavailableException;
+import io.idempotent.calls.CountedCharges;
 import io.idempotent.spi.Monitoring;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.DatabaseSource;
@@ -214,5 +215,26 @@ class HomeSchemaTest {
                     .isOne();
         }
         assertThat(log.warnings()).singleElement().asString().contains("IDEMPOTENT-253");
+    }
+
+    /** A group would write its rows into the schema of its leader's tenant. */
+    @Test
+    void severalSchemasWithTables_stopGroups_untilTheSettingDecides() throws Exception {
+        List<String> tenants = List.of("north", "south");
+        create(TestDatabase.POSTGRESQL, "north", "south");
+        tenants.forEach(schema -> start(schema, Map.of()).close());
+        Class<?>[] beans = {CountedCharges.class, CountedCharges.Provider.class, RoutedTenants.Resolver.class};
+        String groups = "idempotent.sql.group-reservations";
+
+        try (Application switching =
+                start("north", Map.of(groups, "true", "idempotent.suppress-checks", "*:250"), beans)) {
+            for (int round = 0; round < 3; round++) {
+                CountedCharges.assertEachRunsOnce(TenantOffice.chargesOf(tenants, switching));
+            }
+            assertThat(CountedCharges.groups(log)).isZero();
+        }
+        try (Application decided = start("north", Map.of(groups, "true", SETTING, "south"), beans)) {
+            CountedCharges.assertEachRunsOnceInGroups(TenantOffice.chargesOf(tenants, decided));
+        }
     }
 }

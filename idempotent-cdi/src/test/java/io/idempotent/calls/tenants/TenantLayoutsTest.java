@@ -9,12 +9,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 
 import io.agroal.api.AgroalDataSource;
 import io.idempotent.DocumentNumbers;
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.OperationInProgressException;
+import io.idempotent.calls.CountedCharges;
 import io.idempotent.calls.Ledger;
 import io.idempotent.spi.Attempts;
 import io.idempotent.spi.Bytes;
@@ -43,11 +45,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @Tag("mariadb")
 @ParameterizedClass
 @DatabaseSource({
-    "POSTGRESQL, SHARED_TABLES",
-    "POSTGRESQL, SCHEMA_PER_TENANT",
-    "POSTGRESQL, DATABASE_PER_TENANT",
-    "MARIADB, SHARED_TABLES",
-    "MARIADB, DATABASE_PER_TENANT"
+    "POSTGRESQL, SHARED_TABLES, false",
+    "POSTGRESQL, SHARED_TABLES, true",
+    "POSTGRESQL, SCHEMA_PER_TENANT, false",
+    "POSTGRESQL, SCHEMA_PER_TENANT, true",
+    "POSTGRESQL, DATABASE_PER_TENANT, false",
+    "POSTGRESQL, DATABASE_PER_TENANT, true",
+    "MARIADB, SHARED_TABLES, false",
+    "MARIADB, SHARED_TABLES, true",
+    "MARIADB, DATABASE_PER_TENANT, false",
+    "MARIADB, DATABASE_PER_TENANT, true"
 })
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TenantLayoutsTest {
@@ -65,6 +72,9 @@ class TenantLayoutsTest {
 
     @Parameter(1)
     Layout layout;
+
+    @Parameter(2)
+    boolean hasGroups;
 
     private Application application;
     private TenantOffice office;
@@ -87,8 +97,16 @@ class TenantLayoutsTest {
                                 .add("south", JtaServer.pool(database.newUrl(), 20))
                                 .dataSource();
                 },
-                Map.of("idempotent.datasource", "default", "idempotent.reconcile.interval", "PT0.1S"),
+                Map.of(
+                        "idempotent.datasource",
+                        "default",
+                        "idempotent.reconcile.interval",
+                        "PT0.1S",
+                        "idempotent.sql.group-reservations",
+                        String.valueOf(hasGroups)),
                 TenantOffice.beansWith(
+                        CountedCharges.class,
+                        CountedCharges.Provider.class,
                         layout == Layout.DATABASE_PER_TENANT
                                 ? RoutedTenants.Databases.class
                                 : RoutedTenants.Resolver.class));
@@ -127,6 +145,17 @@ class TenantLayoutsTest {
                 assertThat(as(tenant, () -> application.bean(Ledger.class).rows(tenant + invoice)))
                         .isOne();
             }
+        }
+    }
+
+    @Test
+    void concurrentCallsOfAllTenants_runOnce() {
+        BiConsumer<Integer, String> charge = TenantOffice.chargesOf(TENANTS, application);
+
+        if (hasGroups) {
+            CountedCharges.assertEachRunsOnceInGroups(charge);
+        } else {
+            CountedCharges.assertEachRunsOnce(charge);
         }
     }
 

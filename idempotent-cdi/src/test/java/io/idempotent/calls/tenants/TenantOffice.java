@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,10 +22,12 @@ import io.idempotent.Durability;
 import io.idempotent.Idempotent;
 import io.idempotent.Reconciles;
 import io.idempotent.Recovery;
+import io.idempotent.calls.CountedCharges;
 import io.idempotent.calls.Ledger;
 import io.idempotent.spi.DoubtfulAttempt;
 import io.idempotent.spi.Reconciler;
 import io.idempotent.spi.Verdict;
+import io.idempotent.testing.Application;
 import io.idempotent.testing.RoutedTenants;
 
 /** What each tenant of a multi-tenant application does. */
@@ -35,6 +39,15 @@ public class TenantOffice {
     static Class<?>[] beansWith(Class<?>... more) {
         return Stream.concat(Stream.of(TenantOffice.class, Bank.class, Ledger.class), Stream.of(more))
                 .toArray(Class<?>[]::new);
+    }
+
+    /** Returns a call for {@link CountedCharges} that spreads the orders over the tenants. */
+    static BiConsumer<Integer, String> chargesOf(List<String> tenants, Application application) {
+        CountedCharges charges = application.bean(CountedCharges.class);
+        return (caller, order) -> {
+            String tenant = tenants.get(caller / 2 % tenants.size());
+            RoutedTenants.as(tenant, Executors.callable(() -> charges.charge(order)));
+        };
     }
 
     static String entry(String invoice) {

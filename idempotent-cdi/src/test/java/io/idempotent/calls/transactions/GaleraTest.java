@@ -2,11 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.transactions;
 
+import java.util.List;
 import java.util.Map;
 
 import io.idempotent.Idempotency;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.KeyedCall;
+import io.idempotent.calls.CountedCharges;
 import io.idempotent.calls.jobs.CallsThatSkipTest.Timer;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.Galera;
@@ -14,6 +16,8 @@ import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -52,5 +56,36 @@ class GaleraTest {
             caller.fire(payment::run);
             assertThat(application.number("SELECT balance FROM account")).isEqualTo(101);
         }
+    }
+
+    /** Galera repeats an auto-commit statement after a conflict, and still returns the rows of the undone try. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void groupsOfTwoWriters_runEachKeyOnce(boolean reservesInAutoCommit) throws Exception {
+        assumeTrue(Galera.isInstalled(), "Galera is not installed");
+        try (Galera cluster = Galera.start();
+                Application first = groupingNode(cluster.url(0), reservesInAutoCommit);
+                Application second = groupingNode(cluster.url(1), reservesInAutoCommit)) {
+            List<CountedCharges> nodes = List.of(first.bean(CountedCharges.class), second.bean(CountedCharges.class));
+
+            // The conflict happens within one statement of the server, so only repetition brings it about.
+            for (int round = 0; round < 5; round++) {
+                CountedCharges.assertEachRunsOnceInGroups(
+                        (caller, order) -> nodes.get(caller % 2).charge(order));
+            }
+        }
+    }
+
+    private static Application groupingNode(String url, boolean reservesInAutoCommit) {
+        Map<String, String> settings = Map.of(
+                "idempotent.datasource", "default",
+                "idempotent.sql.group-reservations", "true",
+                "idempotent.sql.auto-commit-reservation", String.valueOf(reservesInAutoCommit));
+        return Application.startNode(
+                TestDatabase.MARIADB,
+                JtaServer.pool(url, 10),
+                settings,
+                CountedCharges.class,
+                CountedCharges.Provider.class);
     }
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
+import io.idempotent.calls.CountedCharges;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Receipt;
 import io.idempotent.calls.Steps;
@@ -32,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @OnDatabases
 @Tag("slow")
+@Tag("mariadb")
 class IsolationTest {
     @Parameter
     TestDatabase database;
@@ -39,12 +41,10 @@ class IsolationTest {
     @ParameterizedTest
     @EnumSource(names = {"READ_COMMITTED", "REPEATABLE_READ", "SERIALIZABLE"})
     void methodThatReadItsReservation_commitsAfterThreeRenewals(TransactionIsolation isolation) throws Exception {
-        String url =
-                database.newUrl() + (database == TestDatabase.MARIADB && !database.isMySql() ? SNAPSHOT_ISOLATION : "");
         ExecutorService watcher = Executors.newSingleThreadExecutor();
         try (Application application = Application.start(
                 database,
-                JtaServer.isolatedPool(url, 20, isolation),
+                JtaServer.isolatedPool(newUrl(), 20, isolation),
                 Map.of("idempotent.datasource", "default"),
                 CarefulDesk.class,
                 Ledger.class,
@@ -66,6 +66,30 @@ class IsolationTest {
         } finally {
             watcher.shutdownNow();
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"READ_COMMITTED", "REPEATABLE_READ", "SERIALIZABLE"})
+    void concurrentCalls_runOnce_withGroups(TransactionIsolation isolation) {
+        try (Application application = Application.start(
+                database,
+                JtaServer.isolatedPool(newUrl(), 10, isolation),
+                Map.of("idempotent.datasource", "default", "idempotent.sql.group-reservations", "true"),
+                CountedCharges.class,
+                CountedCharges.Provider.class)) {
+            CountedCharges charges = application.bean(CountedCharges.class);
+
+            if (database == TestDatabase.H2) {
+                // H2 ignores the setting.
+                CountedCharges.assertEachRunsOnce((caller, order) -> charges.charge(order));
+            } else {
+                CountedCharges.assertEachRunsOnceInGroups((caller, order) -> charges.charge(order));
+            }
+        }
+    }
+
+    private String newUrl() {
+        return database.newUrl() + (database == TestDatabase.MARIADB && !database.isMySql() ? SNAPSHOT_ISOLATION : "");
     }
 
     private static final String SNAPSHOT_ISOLATION = "&sessionVariables=innodb_snapshot_isolation=ON";

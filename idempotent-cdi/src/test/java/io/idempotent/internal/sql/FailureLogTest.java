@@ -4,10 +4,12 @@ package io.idempotent.internal.sql;
 
 import java.lang.reflect.Proxy;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import io.idempotent.internal.settings.LogThrottle;
@@ -21,6 +23,7 @@ import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -134,6 +137,33 @@ class FailureLogTest extends Samples {
             now.addAndGet(TimeUnit.SECONDS.toNanos(2));
             failures.report(new SQLException("Connection refused", "08001"));
 
+            assertThat(log.warnings()).hasSize(2);
+        }
+    }
+
+    static Stream<SQLException> errorsWithoutAState() {
+        return Stream.of(new SQLException("Acquisition timeout"), new SQLTimeoutException(), new GapLockException());
+    }
+
+    @ParameterizedTest
+    @MethodSource("errorsWithoutAState")
+    void fullPoolOrLock_isNotCalledAnOutage_andIsLoggedOnceAMinute(SQLException error) {
+        try (LogBook log = LogBook.open()) {
+            for (int spell = 0; spell < 6; spell++) {
+                failures.report(error);
+                now.addAndGet(TimeUnit.SECONDS.toNanos(2));
+                failures.report(error);
+                failures.responded();
+            }
+            assertThat(log.warnings())
+                    .singleElement()
+                    .asString()
+                    .contains("IDEMPOTENT-385", "may be exhausted or unable to connect", "a lock")
+                    .doesNotContain("no working connection", "until it is back");
+            assertThat(log.said()).noneMatch(line -> line.contains("responds again"));
+
+            now.addAndGet(LogThrottle.INTERVAL.toNanos());
+            failures.report(error);
             assertThat(log.warnings()).hasSize(2);
         }
     }

@@ -2,6 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -18,6 +22,7 @@ import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 
 import io.agroal.api.AgroalDataSource;
+import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
 import io.idempotent.Recovery;
 import io.idempotent.internal.sql.statement.Parameters;
 import io.idempotent.internal.sql.statement.Sql;
@@ -29,6 +34,7 @@ import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.FaultProxy;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OnDatabases;
@@ -112,10 +118,13 @@ class GroupCommitTest extends AbstractSqlTest {
     void waitingCalls_shareInsertsOfUpTo32Rows(boolean inAutoCommit, boolean isMigrated) {
         try (StagedGroup group = group(SqlFixture.reserving(SqlFixture.LONG_TIMEOUTS, inAutoCommit), fresh(35))) {
             group.database.useOnly(isMigrated ? Set.of(Migration.values()) : Set.of());
+            AtomicBoolean hasTransaction = new AtomicBoolean();
+            group.beforeCommit = () -> hasTransaction.set(group.database.isInTransaction());
 
             assertHeld(group.replies());
             assertThat(groups())
                     .containsExactly("A group of 32 calls inserts 32 rows", "A group of 3 calls inserts 3 rows");
+            assertThat(hasTransaction).isTrue();
         }
     }
 
@@ -199,8 +208,14 @@ class GroupCommitTest extends AbstractSqlTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void lockedRow_holdsUpOnlyItsOwnCall(boolean endsInTime) throws Exception {
+    @CsvSource({
+        "false, UNDEFINED",
+        "true, UNDEFINED",
+        "false, READ_COMMITTED",
+        "false, REPEATABLE_READ",
+        "false, SERIALIZABLE"
+    })
+    void lockedRow_holdsUpOnlyItsOwnCall(boolean endsInTime, TransactionIsolation isolation) throws Exception {
         // With or without groups, a call that waits for a row in InnoDB also locks the gap before that row (see
         // GapLockTest). A committed row therefore separates the locked key from the group's lower key.
         List<Reservation> sorted = fresh(4).stream()
@@ -214,8 +229,9 @@ class GroupCommitTest extends AbstractSqlTest {
         });
         // MySQL's group waits as long as a single call. Elsewhere, such a wait would exceed the test's limit.
         Duration wait = database.isMySql() ? Duration.ofSeconds(5) : StagedGroup.LIMIT.multipliedBy(2);
-        try (StagedGroup group =
-                group(endsInTime ? new SqlOptions(wait, wait, 2, wait) : SqlFixture.SHORT_TIMEOUTS, calls)) {
+        SqlOptions options = endsInTime ? new SqlOptions(wait, wait, 2, wait) : SqlFixture.SHORT_TIMEOUTS;
+        try (AgroalDataSource pool = JtaServer.isolatedPool(server().url(), 8, isolation);
+                StagedGroup group = new StagedGroup(fixture, pool, options, calls)) {
             group.release();
 
             assertHeld(
@@ -251,16 +267,51 @@ class GroupCommitTest extends AbstractSqlTest {
         }
     }
 
-    /** The database responds again at once, so a call that tried alone would get its key. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void timeout_failsAllCallsWithoutASecondWait_andBlocksNoKey(boolean hasCommitted) {
-        List<Reservation> calls = fresh(3);
-        try (StagedGroup group = group(SqlFixture.SHORT_TIMEOUTS, calls)) {
+    void commitThatTimesOut_leavesEachCallItsKey(boolean hasCommitted) {
+        try (StagedGroup group = group(SqlFixture.SHORT_TIMEOUTS, fresh(3))) {
             failCommit(group, hasCommitted, SqlFixture.SHORT_TIMEOUTS.lockWait());
 
-            assertThat(group.replies()).allMatch(Acquisition::isUnavailable);
-            assertHeld(calls.stream().map(call -> ask(call.digest())).toList());
+            assertHeld(group.replies());
+        }
+    }
+
+    /** A firewall drops the group's insert. No other call is running that could show that the database is up. */
+    @Test
+    @Tag("slow")
+    void deadConnection_failsNoCall() {
+        AtomicBoolean hasDropped = new AtomicBoolean();
+        FaultProxy.Link firewall = new FaultProxy.Link() {
+            @Override
+            public byte[] request(InputStream client) throws IOException {
+                byte[] request = FaultProxy.chunk(client);
+                boolean isInsert = new String(request, StandardCharsets.ISO_8859_1).contains("INSERT");
+                if (isInsert && !hasDropped.getAndSet(true)) {
+                    client.transferTo(OutputStream.nullOutputStream());
+                    throw new FaultProxy.Reset();
+                }
+                return request;
+            }
+        };
+        try (FaultProxy proxy = FaultProxy.before(server().url(), () -> firewall);
+                AgroalDataSource pool = JtaServer.pool(proxy.url(server().url()), 8);
+                StagedGroup group = new StagedGroup(fixture, pool, SqlOptions.nesting(2), fresh(3))) {
+            assertHeld(group.replies());
+            assertThat(hasDropped).isTrue();
+        }
+    }
+
+    @Test
+    void duplicatesInAFailedGroup_getTheirUsualReplies() {
+        Hold running = acquired(anyDigest());
+        Hold done = acquired(anyDigest());
+        store.completeApart(done, keep("done"));
+        try (StagedGroup group = group(List.of(reservation(running.digest()), reservation(done.digest())))) {
+            failCommit(group, false, Duration.ZERO);
+
+            assertThat(group.replies())
+                    .hasExactlyElementsOfTypes(Acquisition.InProgress.class, Acquisition.Succeeded.class);
         }
     }
 

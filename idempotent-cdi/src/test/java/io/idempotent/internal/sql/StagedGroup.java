@@ -138,7 +138,6 @@ final class StagedGroup implements AutoCloseable {
 
         @Override
         public <T> T suspending(Callable<T> work) throws Exception {
-            awaitTurnAsLeader();
             return real.suspending(work);
         }
 

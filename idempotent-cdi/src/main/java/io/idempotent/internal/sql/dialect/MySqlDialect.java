@@ -28,8 +28,9 @@ import io.idempotent.spi.Owner;
  * closing a connection rolls its transaction back.
  */
 final class MySqlDialect extends InnoDbDialect {
+    /** At SERIALIZABLE, this read takes shared locks, so it needs the lock timeout. */
     private static final Sql FIND_GROUP =
-            Sql.of(Locks.NONE, "SELECT owner, id, digest FROM {reservation} WHERE digest IN (:digests)");
+            Sql.of(Locks.SEVERAL, "SELECT owner, id, digest FROM {reservation} WHERE digest IN (:digests)");
 
     private final MySqlXaState xaState = new MySqlXaState();
 

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.sql.DatabaseFeatures.Feature;
 import io.idempotent.internal.sql.Dialect;
 import io.idempotent.internal.sql.SqlDatabase;
 import io.idempotent.internal.sql.statement.TableNames;
@@ -72,7 +73,7 @@ public final class HomeSchema {
                 database.useTables(
                         configured.isPresent()
                                 ? checked(connection, unqualified, configured.get())
-                                : detected(connection, unqualified));
+                                : detected(database, connection, unqualified));
             }
         }
     }
@@ -111,13 +112,15 @@ public final class HomeSchema {
      * It does not search on a product whose schemas are whole databases. There, a routing datasource may lead to other
      * servers, on which the detected name could be wrong.
      */
-    private TableNames detected(Connection connection, TableNames unqualified) throws SQLException {
+    private TableNames detected(SqlDatabase database, Connection connection, TableNames unqualified)
+            throws SQLException {
         DatabaseMetaData metadata = connection.getMetaData();
         List<String> schemas = metadata.supportsSchemasInDataManipulation()
                 ? new Catalog(connection).schemasWith(unqualified.reservation())
                 : List.of();
         if (schemas.size() > 1) {
             warnOfSeveral(schemas);
+            database.updateFeatures(found -> found.with(Feature.SEVERAL_SCHEMAS));
         } else if (schemas.size() == 1 && QUOTABLE.matcher(schemas.get(0)).matches()) {
             TableNames names = names(metadata, unqualified, schemas.get(0));
             if (hasTables(connection, unqualified)) {
@@ -152,7 +155,8 @@ public final class HomeSchema {
                         + " duplicate can run again. Either provide a TenantResolver and set " + SETTING
                         + " to one schema for all tenants, or route the datasource by tenant and provide TenantDatabases;"
                         + " records are not moved, see docs/multi-tenancy.md. If the other schemas belong to other"
-                        + " applications, set it to this application's schema"));
+                        + " applications, set it to this application's schema. Until then,"
+                        + " idempotent.sql.group-reservations has no effect"));
     }
 
     private void warnOfOtherSchema(String schema) {
