@@ -101,7 +101,7 @@ class LinksTest {
     }
 
     @Test
-    void guide_isShort_andLinksItsPagesInTheOrderOfTheContents() throws IOException {
+    void guide_linksItsPagesInTheOrderOfTheContents() throws IOException {
         List<String> links = Files.readAllLines(ROOT.resolve("docs/README.md")).stream()
                 .filter(line -> line.contains("](guide/"))
                 .map(line -> line.substring(line.indexOf('[')).replace("guide/", ""))

@@ -217,6 +217,11 @@ public final class CommitPoint {
         if (isOwnResult && canCommit && attempt.policy().rollsBackForStatus(attempt.state(), exit)) {
             attempt.call().operation().logRollbackForStatus();
         }
+        if (step == CommitStep.REJECT
+                && !canCommit
+                && !attempt.state().method().runs().isNotDone()) {
+            attempt.call().operation().warnOfRolledBackSuccess();
+        }
         take(step, attempt, transaction, exit);
         if (isOwnResult && canCommit && step != CommitStep.ROLL_BACK) {
             attempt.report(state -> state.accepted(result));

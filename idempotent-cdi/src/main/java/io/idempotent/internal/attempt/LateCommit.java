@@ -49,8 +49,8 @@ final class LateCommit {
             attempt.warnings()
                     .everyMinute(
                             Message.COMMIT_OUTLASTED_RETENTION,
-                            "a commit took longer than the retention, so a duplicate runs again unless it was already"
-                                    + " waiting. Find out why the commit was slow, or raise 'retention'");
+                            "a commit took longer than the retention, so a duplicate can run again."
+                                    + " Find out why the commit was slow, or raise 'retention'");
         }
     }
 

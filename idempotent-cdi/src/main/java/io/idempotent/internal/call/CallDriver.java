@@ -254,6 +254,9 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
     }
 
     static void require(Attempt attempt, CallerResult result) {
+        if (result == CallerResult.TRANSACTION_LOST && attempt.state().isRolledBackUnasked()) {
+            attempt.call().operation().warnOfRolledBackSuccess();
+        }
         Optional<RuntimeException> instead = exception(attempt, result);
         if (instead.isPresent()) {
             throw instead.get();

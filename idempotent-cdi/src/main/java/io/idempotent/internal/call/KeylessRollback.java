@@ -86,17 +86,36 @@ public final class KeylessRollback {
             threw(transaction, failure);
             throw failure;
         }
+        // A stage can complete on another thread, which does not see the transaction.
+        boolean wasLostAtReturn = cannotCommit(transaction);
         if (operation.isAsync() && result instanceof CompletionStage<?> stage) {
             return MethodRuns.after(stage, (value, failure) -> {
                 if (failure == null) {
+                    if (wasLostAtReturn || cannotCommit(transaction)) {
+                        warnIfSuccess(value);
+                    }
                     returned(transaction, value);
                 } else {
                     threw(transaction, AsyncDriver.unwrapped(failure));
                 }
             });
         }
+        if (wasLostAtReturn) {
+            warnIfSuccess(result);
+        }
         returned(transaction, result);
         return result;
+    }
+
+    private boolean cannotCommit(Transaction transaction) {
+        return !transaction.isActive() && transactions.get().equals(Optional.of(transaction));
+    }
+
+    /** Only warns, and lets the success pass, because a dry run may roll back on purpose. */
+    private void warnIfSuccess(@Nullable Object result) {
+        if (mark == Mark.NONE && (result == null || status(result) == PendingAnswer.Kind.SUCCESS)) {
+            operation.warnOfRolledBackSuccess();
+        }
     }
 
     /**

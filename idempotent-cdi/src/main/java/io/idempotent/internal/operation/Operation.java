@@ -7,6 +7,7 @@ import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.key.KeyTemplate;
 import io.idempotent.internal.outcome.OutcomeCipher;
 import io.idempotent.internal.outcome.OutcomeFormat;
+import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.internal.store.LayeredStore;
 import io.idempotent.internal.store.NoRecords;
@@ -117,5 +118,17 @@ public record Operation(
     public void logRollbackForStatus() {
         warnings.noticeOnce("the method returned an error status, so its writes are rolled back. To commit them, set"
                 + " onErrorStatus = COMMIT (docs/guide/failures.md#do-my-writes-commit). This is logged once");
+    }
+
+    /** Warns once that the method has returned a success whose writes are lost. The container logs nothing then. */
+    public void warnOfRolledBackSuccess() {
+        warnings.once(
+                Message.RETURNED_BUT_ROLLED_BACK,
+                "the method returned a success, but its transaction rolls back. Usually the method has caught the"
+                        + " exception of a transactional callee, which had marked the transaction for rollback. Rethrow"
+                        + " that exception, or give the callee dontRollbackOn or REQUIRES_NEW. Other causes are a timeout"
+                        + " and setRollbackOnly(); for a dry run, call markNotDone() instead. A request without its"
+                        + " optional key still gets the success (docs/transactions.md#rollbacks-without-an-exception)."
+                        + " This is logged once");
     }
 }

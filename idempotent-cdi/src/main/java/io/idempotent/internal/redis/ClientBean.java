@@ -3,25 +3,44 @@
 package io.idempotent.internal.redis;
 
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-import io.idempotent.internal.settings.ServerLookup;
+import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.settings.Warnings;
 import org.jspecify.annotations.Nullable;
 import org.redisson.api.RedissonClient;
+import org.redisson.client.RedisException;
 
-/** The application's own client. Its producer usually connects, and so fails as long as Redis is down. */
+/**
+ * The application's own client. Its producer usually connects, and so fails as long as Redis is down. The producer is
+ * then called again promptly. After any other failure it is called ever more rarely, because a producer that throws after
+ * {@code Redisson.create} leaves a running client behind, which nobody can shut down.
+ */
 final class ClientBean implements Supplier<RedissonClient> {
-    private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+    /** A failure is repeated for this time even in an outage, because each try can take seconds. */
+    private static final Duration OUTAGE_DELAY = Duration.ofMillis(500);
 
-    private final ServerLookup server;
+    private static final Duration FIRST_BACKOFF = Duration.ofSeconds(2);
+
+    /** With this factor, a broken producer is called about ten times on the first day. */
+    private static final int BACKOFF_FACTOR = 4;
+
+    private final Supplier<RedissonClient> producer;
+    private final LongSupplier ticker;
+    private volatile Duration backoff = FIRST_BACKOFF;
     private volatile @Nullable Failure failure;
     private volatile @Nullable RedissonClient client;
 
-    ClientBean(ServerLookup server) {
-        this.server = server;
+    ClientBean(Supplier<RedissonClient> producer, LongSupplier ticker) {
+        this.producer = producer;
+        this.ticker = ticker;
     }
 
-    /** Produces the bean until that succeeds. A failure is repeated for a moment, because each try can take seconds. */
+    /** Returns the client. Throws the producer's last exception if it is too early to call the producer again. */
     @Override
     public synchronized RedissonClient get() {
         RedissonClient known = client;
@@ -29,20 +48,71 @@ final class ClientBean implements Supplier<RedissonClient> {
             return known;
         }
         Failure last = failure;
-        if (last != null && System.nanoTime() - last.at() < RETRY_DELAY.toNanos()) {
-            throw last.cause();
+        if (last != null) {
+            boolean isOutage = last.isOutage();
+            Duration delay = isOutage ? OUTAGE_DELAY : backoff;
+            if (ticker.getAsLong() - last.at() < delay.toNanos()) {
+                throw last.cause();
+            }
+            if (!isOutage) {
+                backoff = backoff.multipliedBy(BACKOFF_FACTOR);
+                warnOfBackoff(last.cause());
+            }
         }
+        return produce();
+    }
+
+    private RedissonClient produce() {
+        Set<Thread> earlierThreads = redissonThreads();
         try {
-            RedissonClient bean = server.bean(RedissonClient.class).orElseThrow();
+            RedissonClient bean = producer.get();
             // A bean with a normal scope is produced only by its first call.
             bean.getConfig();
             client = bean;
+            failure = null;
             return bean;
-        } catch (RuntimeException down) {
-            failure = new Failure(down, System.nanoTime());
-            throw down;
+        } catch (RuntimeException thrown) {
+            Set<Thread> newThreads = redissonThreads();
+            newThreads.removeAll(earlierThreads);
+            failure = new Failure(thrown, ticker.getAsLong(), newThreads);
+            throw thrown;
         }
     }
 
-    private record Failure(RuntimeException cause, long at) {}
+    /** A client's threads belong to the group of the thread that has created the client. */
+    private static Set<Thread> redissonThreads() {
+        Thread[] ofThisGroup = new Thread[2 * Thread.activeCount() + 1];
+        int count = Thread.enumerate(ofThisGroup);
+        Set<Thread> found = new HashSet<>();
+        for (int i = 0; i < count; i++) {
+            if (ofThisGroup[i].getName().startsWith("redisson-")) {
+                found.add(ofThisGroup[i]);
+            }
+        }
+        return found;
+    }
+
+    /** Names only the class of the exception, because its message may contain a password. */
+    private void warnOfBackoff(RuntimeException cause) {
+        Warnings.log(
+                new Problem(
+                        Message.REDISSON_PRODUCER_FAILED,
+                        "RedissonClient",
+                        "the bean's producer threw " + cause.getClass().getName()
+                                + ", and may have left a client running."
+                                + " If it fails like that again, Redis counts as down for " + backoff.toSeconds()
+                                + " more seconds."
+                                + " Let the producer only return Redisson.create(config), move other work elsewhere, and restart"));
+    }
+
+    private record Failure(RuntimeException cause, long at, Set<Thread> startedThreads) {
+        /**
+         * Returns whether Redis has failed, and the client has shut down. The exception alone does not show that: a
+         * client that connects lazily fails at its first command, and keeps running.
+         */
+        boolean isOutage() {
+            return Problem.causes(cause).anyMatch(RedisException.class::isInstance)
+                    && startedThreads.stream().noneMatch(Thread::isAlive);
+        }
+    }
 }

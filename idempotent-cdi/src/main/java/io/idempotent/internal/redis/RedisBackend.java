@@ -83,7 +83,9 @@ public final class RedisBackend implements AutoCloseable {
 
     /** Uses the application's client bean, and never shuts it down. While the bean cannot be produced, Redis counts as down. */
     public static RedisBackend ofApplication(ServerLookup server, Settings.Redis settings) {
-        return new RedisBackend(new ClientBean(server), false, settings);
+        Supplier<RedissonClient> producer =
+                () -> server.bean(RedissonClient.class).orElseThrow();
+        return new RedisBackend(new ClientBean(producer, System::nanoTime), false, settings);
     }
 
     /** Returns the type of that bean, for classes that must load without Redisson. */

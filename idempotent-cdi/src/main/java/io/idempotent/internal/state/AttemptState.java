@@ -90,6 +90,11 @@ public record AttemptState(
         return transaction instanceof TransactionState.None ? start : transaction;
     }
 
+    /** Returns whether the method's transaction has rolled back, although the method has not called {@code markNotDone()}. */
+    public boolean isRolledBackUnasked() {
+        return methodsTransaction().endedAs(End.ROLLED_BACK) && !method.runs().isNotDone();
+    }
+
     // The following methods record the events of the call.
 
     public AttemptState claimed() {

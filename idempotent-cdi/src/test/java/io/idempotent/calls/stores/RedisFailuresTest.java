@@ -5,7 +5,9 @@ package io.idempotent.calls.stores;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
@@ -242,13 +244,17 @@ class RedisFailuresTest {
 
     /** Connects at once, as the usual producer does, and so fails while Redis is down. */
     private static RedissonClient connect() {
+        return Redisson.create(ownConfig());
+    }
+
+    private static Config ownConfig() {
         Config config = new Config();
         config.useSingleServer()
                 .setAddress(ConfigProvider.getConfig().getValue("own.address", String.class))
                 .setConnectionMinimumIdleSize(1)
                 .setRetryAttempts(0)
                 .setTimeout(Math.toIntExact(PATIENCE.toMillis()));
-        return Redisson.create(config);
+        return config;
     }
 
     @Dependent
@@ -310,10 +316,47 @@ class RedisFailuresTest {
             redis.start();
 
             Eventually.holds(PATIENCE, () -> on.books(OnRedis.anyOrder()) && !isEmpty());
+            assertThat(log.warnings()).noneMatch(line -> line.startsWith("IDEMPOTENT-801"));
             assertThat(count.key(order).call(() -> "first")).isEqualTo("first");
             assertThat(count.key(order).call(() -> "second")).isEqualTo("first");
             assertThat(on.book(order)).isEqualTo(first);
             assertThat(on.rows(order)).isOne();
+        }
+    }
+
+    /** Creates a client, and then fails while it warms a cache up. */
+    @Dependent
+    public static class LeakingClient {
+        private static final List<RedissonClient> LEAKED = new CopyOnWriteArrayList<>();
+
+        @Produces
+        @ApplicationScoped
+        RedissonClient client() {
+            RedissonClient client = Redisson.create(ownConfig().setLazyInitialization(true));
+            LEAKED.add(client);
+            throw new IllegalStateException(
+                    "The cache has " + client.getMap("prices").size() + " prices");
+        }
+    }
+
+    /** If Redis is down, the producer throws the exception of an outage, but its client keeps running all the same. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void producerThatLeavesAClientBehind_isCalledRarely(boolean isRedisUp) throws Exception {
+        if (isRedisUp) {
+            redis.start();
+        }
+        try (LogBook log = LogBook.open();
+                OnRedis on = OnRedis.start(
+                        Map.of("own.address", redis.address(), "idempotent.datasource", "default"),
+                        LeakingClient.class)) {
+            Eventually.holds(PATIENCE, () -> on.books(order) && LeakingClient.LEAKED.size() >= 2);
+
+            assertThat(log.warnings()).anyMatch(line -> line.matches("IDEMPOTENT-801 .* 8 more seconds.*"));
+            assertThat(on.rows(order)).isOne();
+        } finally {
+            LeakingClient.LEAKED.forEach(RedissonClient::shutdown);
+            LeakingClient.LEAKED.clear();
         }
     }
 
