@@ -76,6 +76,7 @@ class LinksTest {
             "docs/tables.md#privileges",
             "docs/transactions.md",
             "docs/transactions.md#lost-commits",
+            "docs/transactions.md#rollbacks-without-an-exception",
             "docs/transactions.md#xa-recovery");
 
     @Test
