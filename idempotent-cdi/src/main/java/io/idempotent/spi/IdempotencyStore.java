@@ -4,6 +4,7 @@ package io.idempotent.spi;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -24,17 +25,31 @@ import java.util.function.Predicate;
  * <p>Every implementation must follow these rules. The store's own clock, never a client's, decides when a lease or
  * retention has expired. A record never outlives its lease or retention. {@link #acquire} compares fingerprints in
  * every state of the record. If the store fails or its reply is unclear, a method returns <em>unavailable</em>, and
- * does not throw. Implementations are thread-safe, and pass the contract test {@code StoreContract}, which needs
- * AssertJ.
+ * does not throw. Every method needs a timeout, because the library sets none. Implementations are thread-safe, and
+ * pass the contract test {@code StoreContract}, which needs AssertJ.
+ *
+ * <p>An application provides its store as a CDI bean, whose role depends on a setting:
+ *
+ * <ul>
+ *   <li>With {@code idempotent.store=custom} the bean is the <em>durable</em> store, in place of an SQL database. It
+ *       must {@linkplain #completesInTransaction() complete in transactions}, override {@link #claim},
+ *       {@link #completeApart}, {@link #amend}, {@link #amendApart} and {@link #revoke}, and also pass
+ *       {@code TransactionContract}. The library logs its outages, and reports them in the readiness check.
+ *   <li>Without that setting the bean is the <em>volatile</em> store, in place of Redis. The library then neither
+ *       requires nor begins a transaction for a call, whatever {@link #completesInTransaction()} returns.
+ * </ul>
+ *
+ * <p>Only the library's own stores support {@code RECONCILE}, so the records of a bean are never in doubt.
  *
  * <p>Override {@link #inspect}, so that records survive a change in what an endpoint compares. Otherwise retries of the
  * earlier requests get 422. To tolerate changed payload classes, also store {@link Reservation#secondFingerprint()}.
+ * For periodic jobs, override {@link #jobRecords}. The test kit has a contract for each of the three.
  */
 public interface IdempotencyStore {
 
     /**
      * Reserves the record for an attempt, or returns why that is not possible. If the lease of the record's owner has
-     * expired, the attempt takes the record over.
+     * expired, the attempt takes the record over. This method never joins the calling thread's transaction.
      *
      * @param reservation the record to lock, the attempt that asks for it, and the durations that apply
      * @return {@link Acquisition.Acquired}, or else the state of the record
@@ -44,7 +59,8 @@ public interface IdempotencyStore {
     /**
      * Reads a record without creating or changing it. The library calls this after {@link #acquire} has reported a
      * mismatch for an HTTP request, because the record may have been stored when fingerprints were computed
-     * differently. The default implementation returns a mismatch.
+     * differently. With {@code idempotent.store=custom}, it also reads an absent record to find out whether the store
+     * is up. This method never joins the calling thread's transaction. The default implementation returns a mismatch.
      *
      * @param digest identifies the record
      * @param matches tests the record's fingerprint. It may read a large request body, so call it without holding a
@@ -108,6 +124,10 @@ public interface IdempotencyStore {
      * the record is done only when that transaction commits. If the thread has no transaction that can still commit,
      * the reply is <em>unavailable</em>. The library uses {@link #completeApart} to record an outcome outside that
      * transaction.
+     *
+     * <p>Such a store replaces the presumed completion of a {@link #claim}. But it returns {@link Transition#NOT_OWNER}
+     * for a reserved record that an earlier transaction has completed, even for the same owner, because a second commit
+     * would repeat the call's effect.
      *
      * @param hold identifies the record and the attempt that owns it
      * @param completion the outcome to store and its retention
@@ -182,7 +202,7 @@ public interface IdempotencyStore {
     /**
      * Marks the record as in doubt, because it is unknown whether the attempt took effect. Duplicates are then rejected
      * until a reconciler has decided. This method applies to the same records as {@link #release}, and finds out in the
-     * same way whether the attempt's transaction has committed.
+     * same way whether the attempt's transaction has committed. An application's store need not override it.
      *
      * @param hold identifies the record and the attempt that owns it
      * @param reason why the outcome is unknown
@@ -205,6 +225,17 @@ public interface IdempotencyStore {
      */
     default boolean committed(Hold hold, Completion completion) {
         return false;
+    }
+
+    /**
+     * Returns the store's support for periodic jobs. Without it, the record of a late run or of an earlier schedule can
+     * make a job miss ticks, which the library logs as a warning.
+     *
+     * @return the same records as those of this store; empty by default
+     * @since 1.5.0
+     */
+    default Optional<JobRecords> jobRecords() {
+        return Optional.empty();
     }
 
     /**

@@ -22,6 +22,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * What every store must do, whatever keeps its records. An implementation's test extends this class and supplies the
  * store and the means to let a lease or a retention end without waiting.
+ *
+ * <p>These tests use no transaction, so they do not suffice for {@code idempotent.store=custom}. Add the contracts that
+ * {@code io.idempotent.testkit.StoreFixture} lists.
  */
 public abstract class StoreContract {
     protected static final Duration LEASE = Duration.ofSeconds(30);

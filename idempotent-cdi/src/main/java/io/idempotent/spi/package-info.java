@@ -14,8 +14,7 @@
  * {@link io.idempotent.spi.Completion} or releases the record, and the store replies with a
  * {@link io.idempotent.spi.Transition}.
  *
- * <p>The types that are deprecated as "not for applications" only connect the library's two jars. The library's own
- * code that uses them suppresses the deprecation warning.
+ * <p>The types that are deprecated as "not for applications" only connect the library's two jars.
  *
  * <p>This package depends only on {@code io.idempotent} and the Java platform, not on Jakarta EE, Redisson or JDBC.
  */

@@ -93,8 +93,8 @@ public sealed interface CompletionSteps {
     }
 
     /**
-     * Records outcomes in a store that takes no part in the method's transaction: Redis, memory, or the application's
-     * own store.
+     * Records outcomes in a store that takes no part in the method's transaction: Redis, memory, or an application's
+     * store that does not complete in transactions.
      */
     record External() implements CompletionSteps {
         /**

@@ -26,12 +26,12 @@ final class LateCommit {
 
     /** Follows the transaction in which the attempt has just written its outcome. */
     static void watch(Attempt attempt, Transaction transaction) {
-        if (attempt.call().definition().hasShortRetention()) {
-            RecordWatch.of(attempt.store()).ifPresent(records -> {
-                LateCommit commit = new LateCommit(attempt);
-                transaction.beforeCommit(() -> commit.restartRetention(records));
-                transaction.onEnd(commit::warnIfExpired);
-            });
+        if (attempt.call().definition().hasShortRetention() && attempt.store().completesInTransaction()) {
+            LateCommit commit = new LateCommit(attempt);
+            // An application's store cannot restart a retention, so it only gets the warning.
+            RecordWatch.of(attempt.store())
+                    .ifPresent(records -> transaction.beforeCommit(() -> commit.restartRetention(records)));
+            transaction.onEnd(commit::warnIfExpired);
         }
     }
 

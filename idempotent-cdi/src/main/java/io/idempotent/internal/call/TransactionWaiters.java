@@ -89,7 +89,7 @@ final class TransactionWaiters {
 
     private Acquisition awaitUnobserved(Call call, Transaction transaction, Acquisition first, Retry retry) {
         if (!unobserved.tryAcquire()) {
-            warn(call, MAX_UNOBSERVED + " others are waiting, the most for a store without a database. Retry it");
+            warn(call, MAX_UNOBSERVED + " others are waiting, the most for a store without a datasource. Retry it");
             return first;
         }
         try {

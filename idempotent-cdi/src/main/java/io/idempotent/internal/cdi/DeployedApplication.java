@@ -137,7 +137,7 @@ record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked
 
     private static boolean namesStore() {
         Settings settings = SettingsReader.read(ConfigProvider.getConfig());
-        return settings.datasource().isPresent() || settings.redis().isConfigured() || settings.isInMemory();
+        return settings.hasDurableStore() || settings.redis().isConfigured() || settings.isInMemory();
     }
 
     /**

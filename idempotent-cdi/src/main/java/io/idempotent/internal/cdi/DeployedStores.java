@@ -13,8 +13,10 @@ import io.idempotent.spi.IdempotencyStore;
  *
  * @param databases each database once; with a database per tenant, that of the current tenant
  * @param volatileStore Redis, memory, or the application's own store
+ * @param hasCustomStore whether the application's own store is the durable one instead
  */
-public record DeployedStores(List<SqlDatabase> databases, Optional<IdempotencyStore> volatileStore) {
+public record DeployedStores(
+        List<SqlDatabase> databases, Optional<IdempotencyStore> volatileStore, boolean hasCustomStore) {
     /** Returns the stores of an application, and opens its databases if no call has done so. */
     public static DeployedStores of(IdempotencyRuntime runtime) {
         Stores stores = runtime.started().stores();
@@ -24,6 +26,7 @@ public record DeployedStores(List<SqlDatabase> databases, Optional<IdempotencySt
                 stores.datasources().distinct().stream()
                         .map(each -> each.databases().current().sql().database())
                         .toList(),
-                stores.volatileStore());
+                stores.volatileStore(),
+                stores.custom().isPresent());
     }
 }

@@ -445,8 +445,7 @@ public class IdempotencyRuntime {
     DocumentNumbers numbers() {
         return series -> started()
                 .numbers()
-                .orElseThrow(() -> new IllegalStateException(
-                        "Document numbers need idempotent.datasource, which idempotent.store=memory does not use"))
+                .orElseThrow(() -> withoutDatasource("Document numbers"))
                 .next(series);
     }
 
@@ -454,10 +453,22 @@ public class IdempotencyRuntime {
     @ApplicationScoped
     IdempotencyRecords records() {
         if (started().stores().datasources().all().isEmpty()) {
-            throw new IllegalStateException(
-                    "Records for operators need idempotent.datasource, which idempotent.store=memory does not use");
+            throw withoutDatasource("Records for operators");
         }
         return started().records();
+    }
+
+    private IllegalStateException withoutDatasource(String feature) {
+        Stores stores = started().stores();
+        String reason;
+        if (stores.custom().isPresent()) {
+            reason = "idempotent.store=custom does not use. Use your store's database directly";
+        } else if (stores.memory().isPresent()) {
+            reason = "idempotent.store=memory does not use";
+        } else {
+            reason = "is not set. Neither Redis nor a store bean provides them";
+        }
+        return new IllegalStateException(feature + " need idempotent.datasource, which " + reason);
     }
 
     @Produces

@@ -61,14 +61,24 @@ final class MonitoringSetup {
                 settings.usesMicrometer() && ServerLookup.hasClass("io.micrometer.core.instrument.MeterRegistry")
                         ? MicrometerMetrics.of(server, telemetry.isPresent())
                         : Optional.empty();
-        this.node = new NodeMonitoring(
-                settings.isInMemory() ? "memory" : "database",
-                () -> stores.datasources().all().isEmpty() ? stores.memory().map(StoreStatus::of) : Optional.of(status),
-                stores.redis(),
-                report::deployed,
-                CLOCK);
+        this.node = new NodeMonitoring(storeName(settings), this::storeStatus, stores.redis(), report::deployed, CLOCK);
         this.jobs = new JobMetrics(operations.byName(), CLOCK, System::nanoTime);
         this.events = server.events(monitors(settings), micrometer);
+    }
+
+    private static String storeName(Settings settings) {
+        return switch (settings.store()) {
+            case AUTO -> "database";
+            case MEMORY -> "memory";
+            case CUSTOM -> "custom";
+        };
+    }
+
+    private Optional<StoreStatus> storeStatus() {
+        if (stores.custom().isPresent()) {
+            return stores.custom().map(StoreStatus::ofCustom);
+        }
+        return stores.datasources().all().isEmpty() ? stores.memory().map(StoreStatus::of) : Optional.of(status);
     }
 
     /** Finds OpenTelemetry. That comes before the rest of the setup, because operations store the ids of traces. */
@@ -109,9 +119,9 @@ final class MonitoringSetup {
         return events;
     }
 
-    /** Starts the periodic search for overdue jobs, unless the application has no metrics that could report them. */
+    /** Starts the periodic search for overdue jobs, if the store can list jobs and there are metrics to report them. */
     void watchJobs(Background background, IdempotencyRecords records) {
-        if (hasMetrics()) {
+        if (hasMetrics() && stores.custom().isEmpty()) {
             jobs.startOn(background, records);
         }
     }

@@ -32,11 +32,12 @@ final class ProductionCheck {
     /** Returns the context for checks with the production settings, or empty if those settings name no store. */
     private static Optional<DeploymentContext> production(DeploymentContext test, CdiLookup server) {
         Settings settings = SettingsReader.readForProduction();
-        if (settings.datasource().isEmpty() && !settings.redis().isConfigured()) {
+        if (!settings.hasDurableStore() && !settings.redis().isConfigured()) {
             return Optional.empty();
         }
         // Assume that Redis may be there: production may set its address in the environment, or provide a client bean.
-        boolean mayHaveRedis = RedissonVersion.isPresent() || server.has(IdempotencyStore.class);
+        boolean mayHaveRedis =
+                RedissonVersion.isPresent() || (!settings.hasCustomStore() && server.has(IdempotencyStore.class));
         return Optional.of(
                 new DeploymentContext(settings, mayHaveRedis, test.json(), test.hasHttpModule(), test.reconcilers())
                         .withoutWarnings());

@@ -50,6 +50,7 @@ final class StartupReport {
     private final Map<DatasourceName, String> databases = new ConcurrentHashMap<>();
 
     private final AtomicBoolean isLogged = new AtomicBoolean();
+    private final AtomicBoolean hasCheckedStoreBean = new AtomicBoolean();
 
     StartupReport(DeployedApplication application, Settings settings, Stores stores, Operations operations) {
         this.application = application;
@@ -93,6 +94,10 @@ final class StartupReport {
         if (!databases.isEmpty()) {
             log();
         }
+        // This check creates the bean, which may depend on the application's startup code.
+        if (stores.datasources().all().isEmpty() && !hasCheckedStoreBean.getAndSet(true)) {
+            stores.volatileStore().ifPresent(StoreBeanCheck::warnIfTransactional);
+        }
     }
 
     /** Returns a description of a datasource's database, and warns if it seems to be the wrong one. */
@@ -130,7 +135,12 @@ final class StartupReport {
                 .map(name -> databases.getOrDefault(name, "a database that is not available yet at " + name.name()));
         Optional<String> other = stores.volatileStore()
                 .map(store -> store instanceof CircuitBreaker redis ? redis.server() + redisClient() : kind(store));
-        ActivityLog.started(Stream.concat(ofDatasources, other.stream()).toList(), deployed());
+        Stream<String> all = settings.hasCustomStore()
+                ? Stream.concat(
+                        Stream.of("a durable custom store"),
+                        other.map(redis -> redis + " for VOLATILE operations only").stream())
+                : Stream.concat(ofDatasources, other.stream());
+        ActivityLog.started(all.toList(), deployed());
     }
 
     /** Names the application's own client if the library uses it, and the settings that therefore have no effect. */

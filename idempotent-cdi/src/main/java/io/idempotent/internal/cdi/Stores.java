@@ -44,6 +44,7 @@ import io.idempotent.internal.sql.SqlStore;
 import io.idempotent.internal.sql.dialect.Dialects;
 import io.idempotent.internal.sql.schema.SchemaState;
 import io.idempotent.internal.sql.schema.SqlBackend;
+import io.idempotent.internal.store.CustomStore;
 import io.idempotent.internal.tiered.CircuitBreaker;
 import io.idempotent.internal.tiered.TieredStore;
 import io.idempotent.internal.tx.ServerTransactions;
@@ -75,6 +76,7 @@ final class Stores {
     private final Datasources datasources;
     private final Optional<Databases> databases;
     private final Optional<MemoryStore> memory;
+    private final Optional<CustomStore> custom;
     private final Optional<IdempotencyStore> volatileStore;
 
     /**
@@ -101,7 +103,8 @@ final class Stores {
         check = new DatasourceCheck(ServerTransactions.exist(server), isPerTenant);
         sharesTestDatabase = server.has(SharedTestDatabase.class);
         Set<DatasourceName> named = namedBy(methods);
-        wantsDatabase = settings.datasource().isPresent() || !named.isEmpty();
+        wantsDatabase = settings.hasDurableStore() || !named.isEmpty();
+        custom = settings.hasCustomStore() ? StoreBeanCheck.customStore(server, settings, problems) : Optional.empty();
         memory = settings.isInMemory() ? Optional.of(inMemory()) : Optional.empty();
         backend = memory.isPresent() ? Optional.empty() : backend();
         redis = backend.map(this::withCircuitBreaker);
@@ -115,7 +118,7 @@ final class Stores {
         databases = datasources.ofSetting().map(Datasource::databases);
         problems.addAll(datasources.problems());
         volatileStore = memory.map(IdempotencyStore.class::cast)
-                .or(() -> server.bean(IdempotencyStore.class))
+                .or(() -> settings.hasCustomStore() ? Optional.empty() : server.bean(IdempotencyStore.class))
                 .or(this::redis);
     }
 
@@ -149,14 +152,14 @@ final class Stores {
     private Optional<DatasourceName> namedBy(Definition definition) {
         return definition
                 .datasource()
-                .filter(any -> !settings.isInMemory() && !sharesTestDatabase)
+                .filter(any -> settings.store() == Settings.StoreMode.AUTO && !sharesTestDatabase)
                 .map(name -> DatasourceName.of(name, settings))
                 .filter(name -> !name.isDefault());
     }
 
     /** Returns whether the application has no store at all. */
     boolean isEmpty() {
-        return datasources.all().isEmpty() && volatileStore.isEmpty();
+        return datasources.all().isEmpty() && custom.isEmpty() && volatileStore.isEmpty();
     }
 
     /**
@@ -179,13 +182,22 @@ final class Stores {
                     "names no datasource, and there is no default one, so its records do not commit with its writes; name"
                             + " the datasource that it writes to, or set durability = VOLATILE"));
         }
-        return databases.isPresent() || volatileStore.isPresent()
+        return hasDurableStore() || volatileStore.isPresent()
                 ? List.of()
                 : List.of(new Problem(
                         Message.OPERATION_WITHOUT_DATASOURCE,
                         place,
                         "names no datasource, and there is no default one; name the datasource that it writes to, or set"
                                 + " idempotent.datasource"));
+    }
+
+    private boolean hasDurableStore() {
+        return databases.isPresent() || custom.isPresent();
+    }
+
+    /** Returns the durable store of {@code idempotent.store=custom}. Redis never stands in front of it. */
+    Optional<CustomStore> custom() {
+        return custom;
     }
 
     /** Returns the store for operations that are not durable: Redis, memory, or the application's own store. */
@@ -238,13 +250,14 @@ final class Stores {
     }
 
     /**
-     * Returns the store for the secrets that sign one-time tokens. This is the database if there is one, because access
-     * to Redis must not be enough to forge a token.
+     * Returns the store for the secrets that sign one-time tokens. This is the durable store if there is one, because
+     * access to Redis must not be enough to forge a token.
      */
     IdempotencyStore secrets() {
         return databases
                 .<IdempotencyStore>map(
                         all -> new DeferredStore(() -> all.current().sql()))
+                .or(() -> custom)
                 .or(() -> volatileStore)
                 .orElseGet(() -> new DeferredStore(() -> {
                     throw Bootstrap.noStore(List.of()).refusal("idempotent/token");
@@ -254,8 +267,11 @@ final class Stores {
     /** Returns the store of an operation that {@link #require} has accepted. */
     IdempotencyStore of(Definition definition) {
         // All token operations share one store. Otherwise a token would work once per store.
-        if (!definition.isDurable() && (definition.type() != KeyType.TOKEN || databases.isEmpty())) {
+        if (!definition.isDurable() && (definition.type() != KeyType.TOKEN || !hasDurableStore())) {
             return volatileStore.orElseThrow();
+        }
+        if (custom.isPresent()) {
+            return custom.get();
         }
         Datasource datasource = namedBy(definition)
                 .map(datasources::find)
@@ -275,6 +291,10 @@ final class Stores {
     }
 
     private Optional<String> usableDatasource() {
+        if (settings.hasCustomStore()) {
+            // A datasource fails the deployment, and must not get the library's tables before that.
+            return Optional.empty();
+        }
         if (settings.datasource().isPresent() && !ServerTransactions.exist(server)) {
             problem(
                     Message.UNUSABLE_DATASOURCE,

@@ -247,14 +247,21 @@ public final class DefinitionCheck {
     private void durable(Definition definition, Optional<String> notTransactional) {
         rejectIf(
                 context.knowsStore()
-                        && context.settings().datasource().isEmpty()
+                        && !context.settings().hasDurableStore()
                         && (definition.datasource().isEmpty()
                                 || context.settings().isInMemory()),
                 Message.DURABLE_WITHOUT_DATABASE,
                 context.settings().isInMemory()
                         ? "a DURABLE operation needs a database, which idempotent.store=memory does not use;"
                                 + " remove that setting or 'durability'"
-                        : "a DURABLE operation needs a database; set idempotent.datasource");
+                        : "a DURABLE operation needs a database; set idempotent.datasource, or"
+                                + " idempotent.store=custom if your store bean completes in transactions");
+        rejectIf(
+                context.settings().hasCustomStore() && definition.datasource().isPresent(),
+                Message.DATASOURCE_BESIDE_CUSTOM_STORE,
+                "names a datasource, but idempotent.store=custom stores all durable records in the store bean; remove"
+                        + " the operation's datasource if it writes to that bean's database, or else replace that"
+                        + " setting with idempotent.datasource");
         notTransactional
                 .filter(why -> definition.recovery() == Recovery.UNSPECIFIED && !definition.hasPeriod())
                 .ifPresent(why ->
@@ -309,11 +316,20 @@ public final class DefinitionCheck {
     }
 
     private void reconciler(Definition definition) {
+        if (context.settings().hasCustomStore()) {
+            problems.add(new Problem(
+                    Message.RECONCILE_WITH_CUSTOM_STORE,
+                    place,
+                    "recovery = RECONCILE needs the library's SQL store, because a custom store cannot list calls in"
+                            + " doubt; set recovery = RETRY if the remote system deduplicates by a child key, or"
+                            + " replace idempotent.store=custom with idempotent.datasource"));
+            return;
+        }
         rejectIf(
                 definition.durability() == Durability.VOLATILE,
                 Message.RECONCILE_WITHOUT_DATABASE,
-                "recovery = RECONCILE needs a database, since Redis alone can lose calls that are in doubt; set"
-                        + " idempotent.datasource and remove 'durability', or choose another recovery");
+                "recovery = RECONCILE needs a database, since neither Redis nor a store bean retains calls in doubt;"
+                        + " set idempotent.datasource and remove 'durability', or choose another recovery");
         int beans = context.reconcilers().applyAsInt(definition.name());
         String bean = "a bean of type io.idempotent.spi.Reconciler with @Reconciles(\"" + definition.name() + "\")";
         rejectIf(beans == 0, Message.NO_RECONCILER, "recovery = RECONCILE needs " + bean + ", but there is none");

@@ -118,7 +118,8 @@ public class DeploymentChecks implements BuildCompatibleExtension {
                 .map(type -> type.asClass().declaration().name())
                 .collect(Collectors.toSet());
         // An application's own IdempotencyStore bean is used in place of Redis, so the checks treat it as if Redis were
-        // available.
+        // available. With idempotent.store=custom it is not, so only startup rejects a volatile operation without
+        // Redis.
         hasRedisBean |= types.contains(REDIS_CLIENT) || types.contains(IdempotencyStore.class.getName());
         PROVIDED.stream().map(Class::getName).filter(types::contains).forEach(provided::add);
         hasHttpModule |= types.contains(AnswerFormat.class.getName());

@@ -68,7 +68,7 @@ public record DeploymentContext(
      * fails anyway if there is still no store.
      */
     boolean knowsStore() {
-        return hasVolatileStore() || settings.datasource().isPresent();
+        return hasVolatileStore() || settings.hasDurableStore();
     }
 
     /**

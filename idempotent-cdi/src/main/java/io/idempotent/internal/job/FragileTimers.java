@@ -12,7 +12,6 @@ import io.idempotent.internal.job.timer.Schedule;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.store.JobStore;
-import io.idempotent.internal.store.LayeredStore;
 
 /**
  * Keeps an outage of the store from ending a job for good. Payara and GlassFish delete a timer whose call has thrown or
@@ -64,8 +63,10 @@ public final class FragileTimers {
      * failure of that read, if any.
      */
     public static Optional<Throwable> probe(Call call) {
-        return needsProtection(call) && LayeredStore.innermost(call.operation().store()) instanceof JobStore store
-                ? store.expireIf(call.digest(), run -> false, false).cause()
+        return needsProtection(call)
+                ? JobStore.open(call.operation().store())
+                        .flatMap(store -> store.expireIf(call.digest(), run -> false, false)
+                                .cause())
                 : Optional.empty();
     }
 }

@@ -139,9 +139,12 @@ public final class Ticks {
                 || !mayBeOver(call, found)) {
             return reply;
         }
-        Transition expired = JobStore.of(call.operation().store())
-                .map(store -> store.expireIf(call.digest(), run -> isOver(call, run), claims))
-                .orElse(Transition.NOT_OWNER);
+        Optional<JobStore> store = JobStore.of(call.operation().store());
+        if (store.isEmpty()) {
+            warnIfBlocked(call, found);
+            return reply;
+        }
+        Transition expired = store.get().expireIf(call.digest(), run -> isOver(call, run), claims);
         if (expired.isUnavailable()) {
             return Acquisition.unavailable(expired.cause().orElseThrow());
         }
@@ -169,6 +172,23 @@ public final class Ticks {
             warnOfUnknownAge(call, run.remaining());
         }
         return false;
+    }
+
+    /**
+     * Warns of a record that {@link #mayBeOver}, in a store that cannot end it. If the record has a note, that note has
+     * already shown that its period is over.
+     */
+    private void warnIfBlocked(Call call, Acquisition.Succeeded found) {
+        Duration remaining = found.remainingRetention();
+        if (RunNote.in(found.outcome()).isPresent() || runsOf(call).blocksNextRun(call, remaining)) {
+            call.operation()
+                    .warnings()
+                    .everyMinute(
+                            Message.STORE_BLOCKS_TICK,
+                            "the job misses a tick, because the record of an earlier run lasts for another "
+                                    + Durations.readable(remaining) + ", and the store cannot end it. Implement"
+                                    + " IdempotencyStore.jobRecords() in the store");
+        }
     }
 
     private static void warnOfUnknownAge(Call call, Duration remaining) {

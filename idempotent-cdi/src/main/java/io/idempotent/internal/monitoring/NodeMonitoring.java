@@ -71,7 +71,7 @@ public final class NodeMonitoring implements Monitoring, Consumer<IdempotencyEve
     /**
      * Creates an instance with empty counts. Calls are counted only if their events are passed to {@link #accept}.
      *
-     * @param storeName the name of the store that holds the calls whose outcome is unknown: {@code database} or
+     * @param storeName the name of the store that has the authoritative records: {@code database}, {@code custom} or
      *     {@code memory}
      * @param status returns the status of that store, or empty if there is none
      * @param redis the circuit breaker in front of Redis, or empty if Redis is not used

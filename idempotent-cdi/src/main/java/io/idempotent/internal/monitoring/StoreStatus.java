@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.reconcile.InDoubtRecords;
+import io.idempotent.internal.store.CustomStore;
 import io.idempotent.spi.Monitoring.InDoubt;
 import io.idempotent.spi.Monitoring.State;
 
@@ -52,6 +53,21 @@ public interface StoreStatus {
                         one.calls() + other.calls(),
                         one.oldest().isBefore(other.oldest()) ? one.oldest() : other.oldest())));
         return List.copyOf(byOperation.values());
+    }
+
+    /** Returns the status of a custom store, which never has calls in doubt. */
+    static StoreStatus ofCustom(CustomStore store) {
+        return new StoreStatus() {
+            @Override
+            public List<InDoubt> inDoubt() {
+                return List.of();
+            }
+
+            @Override
+            public State state() {
+                return store.health().probe() ? State.UP : State.DOWN;
+            }
+        };
     }
 
     static StoreStatus of(InDoubtRecords records) {

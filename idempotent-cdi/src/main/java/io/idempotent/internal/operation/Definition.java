@@ -156,7 +156,7 @@ public record Definition(
                 (annotation, member, none) -> members.getOrDefault(member.getName(), member.getDefaultValue()));
     }
 
-    /** Returns whether the operation's records are stored in the database. */
+    /** Returns whether the operation's records are stored in the database, or in the custom store. */
     public boolean isDurable() {
         return isDurable(durability);
     }
@@ -327,7 +327,7 @@ public record Definition(
             if (declared != Durability.AUTO || settings.isInMemory()) {
                 return declared;
             }
-            return namesDatasource || settings.datasource().isPresent() ? Durability.DURABLE : Durability.VOLATILE;
+            return namesDatasource || settings.hasDurableStore() ? Durability.DURABLE : Durability.VOLATILE;
         }
 
         private Optional<String> datasource(DeclaredDatasource named, Durability durability) {

@@ -13,7 +13,7 @@ import io.idempotent.spi.HttpSettings;
  * The library's settings, read once at startup. Their names, defaults, units and consequences are in
  * {@code docs/settings.md}, which a test compares with {@link SettingsReader}.
  *
- * @param isInMemory whether records are stored in this process's memory, for tests and for trying the library out
+ * @param store the value of {@code idempotent.store}
  * @param datasource the name of the datasource for the records; empty if there is no database
  * @param schema whether the library creates its tables, validates them, or does neither
  * @param schemaName the database schema that contains the tables; empty to detect it
@@ -51,7 +51,7 @@ import io.idempotent.spi.HttpSettings;
  * @param problems the errors in the configuration; an invalid setting gets its default, or false if it is a boolean
  */
 public record Settings(
-        boolean isInMemory,
+        StoreMode store,
         Optional<String> datasource,
         SchemaMode schema,
         Optional<String> schemaName,
@@ -82,6 +82,29 @@ public record Settings(
         Set<Findings.Suppression> suppressedChecks,
         DeprecatedSettings deprecated,
         List<Problem> problems) {
+
+    /** Selects where records are stored. */
+    public enum StoreMode {
+        /** In the datasources and the Redis that the application names. */
+        AUTO,
+        /** In this process's memory, for tests and for trying the library out. */
+        MEMORY,
+        /** In the application's store bean, which takes the place of a database. */
+        CUSTOM
+    }
+
+    public boolean isInMemory() {
+        return store == StoreMode.MEMORY;
+    }
+
+    public boolean hasCustomStore() {
+        return store == StoreMode.CUSTOM;
+    }
+
+    /** Returns whether there is a durable store for the operations that name no datasource. */
+    public boolean hasDurableStore() {
+        return datasource.isPresent() || hasCustomStore();
+    }
 
     /**
      * The settings that decide whether operators can see keys in clear text.

@@ -23,10 +23,12 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 import io.idempotent.Idempotent;
+import io.idempotent.internal.settings.Settings.StoreMode;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.HttpSettings;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
+import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /**
  * Reads {@link Settings} from the configuration, and collects all errors in them. Values that are not configurable are
@@ -103,13 +105,26 @@ public final class SettingsReader {
     }
 
     /**
-     * Reads the settings as they would be in production, for use in a test. It ignores {@code idempotent.store}, which
-     * selects the memory store, and prefers the values of the profile {@code prod}.
+     * Reads the settings as they would be in production, for use in a test. It ignores the choice of the memory
+     * store, and prefers the values of the profile {@code prod}.
      */
     public static Settings readForProduction() {
         return read(name -> name.equals("idempotent.store")
-                ? Optional.empty()
+                ? storeInProduction()
                 : value("%prod." + name).or(() -> value(name)));
+    }
+
+    /** Returns {@code custom} if any source has that value, which the test's {@code memory} hides. */
+    private static Optional<String> storeInProduction() {
+        for (String name : List.of("%prod.idempotent.store", "idempotent.store")) {
+            for (ConfigSource source : ConfigProvider.getConfig().getConfigSources()) {
+                String value = source.getValue(name);
+                if (value != null && value.strip().equalsIgnoreCase("custom")) {
+                    return Optional.of("custom");
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /**
@@ -169,18 +184,18 @@ public final class SettingsReader {
     }
 
     private Settings settings() {
-        boolean isInMemory =
-                choice("idempotent.store", List.of("auto", "memory")).equals("memory");
+        StoreMode store = StoreMode.valueOf(
+                choice("idempotent.store", List.of("auto", "memory", "custom")).toUpperCase(Locale.ROOT));
         int maxResult = number("idempotent.max-result", 1_048_576, 1, 64 * 1_048_576);
         DeprecatedSettings deprecated = DeprecatedSettings.read(this::text);
         TablePrefix tablePrefix = tablePrefix(TablePrefix.SETTING);
         Duration shutdownTimeout =
                 duration("idempotent.shutdown-timeout", SHUTDOWN_TIMEOUT.toString(), Duration.ZERO, Duration.ofDays(1));
         return new Settings(
-                isInMemory,
+                store,
                 // The memory store overrides the datasource, so that a test can leave the rest of the configuration as
                 // it is.
-                text("idempotent.datasource").filter(name -> !isInMemory),
+                text("idempotent.datasource").filter(name -> store != StoreMode.MEMORY),
                 SchemaMode.valueOf(choice("idempotent.schema", List.of("create", "validate", "none"))
                         .toUpperCase(Locale.ROOT)),
                 schemaName("idempotent.sql.schema-name"),

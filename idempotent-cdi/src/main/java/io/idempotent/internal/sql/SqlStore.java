@@ -22,7 +22,6 @@ import io.idempotent.internal.sql.statement.SqlStatement;
 import io.idempotent.internal.store.BatchStore;
 import io.idempotent.internal.store.ChildKeyUse;
 import io.idempotent.internal.store.HintedStore;
-import io.idempotent.internal.store.JobStore;
 import io.idempotent.internal.store.KeyHint;
 import io.idempotent.internal.store.LruMaps;
 import io.idempotent.internal.store.RecordWatch;
@@ -35,6 +34,7 @@ import io.idempotent.spi.Digest;
 import io.idempotent.spi.Doubt;
 import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.Hold;
+import io.idempotent.spi.JobRecords;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Renewal;
 import io.idempotent.spi.Reservation;
@@ -48,7 +48,6 @@ public final class SqlStore
         implements HintedStore,
                 AsyncCommit.Store,
                 BatchStore,
-                JobStore,
                 TransactionGuard.Source,
                 RecordWatch.Source,
                 ChildKeyUse.Store {
@@ -337,35 +336,20 @@ public final class SqlStore
     }
 
     @Override
-    public Optional<LastRun> lastRun(Digest digest) {
-        try {
-            return database.read(OwnedRun.of(digest)).map(OwnedRun::run);
-        } catch (Exception failure) {
-            RedactedSqlError.log(System.Logger.Level.DEBUG, "The last run of a job could not be read", failure);
-            return Optional.empty();
-        }
+    public Optional<JobRecords> jobRecords() {
+        return Optional.of(this::expireIf);
     }
 
-    @Override
-    public boolean expire(Hold hold) {
-        try {
-            database.inNewTransaction(session -> session.update(SqlStatement.END_PERIOD, Row.parameters(hold)));
-            return true;
-        } catch (Exception failure) {
-            RedactedSqlError.log(System.Logger.Level.DEBUG, "The period of a job could not be ended", failure);
-            return false;
-        }
-    }
-
-    @Override
-    public Transition expireIf(Digest digest, Predicate<LastRun> isOver, boolean inCallersTransaction) {
-        Session.SqlFunction<Session, Optional<OwnedRun>> read = OwnedRun.of(digest);
+    private Transition expireIf(Digest digest, Predicate<JobRecords.Run> isOver, boolean inCallersTransaction) {
+        Session.SqlFunction<Session, Optional<JobRecords.Run>> read =
+                session -> session.first(SqlStatement.LAST_RUN, SqlStore::run, Parameters.of("digest", digest));
         return orUnavailable(() -> {
-            Optional<OwnedRun> found = inCallersTransaction ? database.inCallersTransaction(read) : database.read(read);
+            Optional<JobRecords.Run> found =
+                    inCallersTransaction ? database.inCallersTransaction(read) : database.read(read);
             if (found.isEmpty()) {
                 return Transition.APPLIED;
             }
-            if (!isOver.test(found.get().run())) {
+            if (!isOver.test(found.get())) {
                 return Transition.NOT_OWNER;
             }
             Session.SqlFunction<Session, Transition> end = session -> {
@@ -378,22 +362,12 @@ public final class SqlStore
         });
     }
 
-    /** The last run of a job, with the id of the attempt that made it. */
-    private record OwnedRun(Owner owner, LastRun run) {
-        static Session.SqlFunction<Session, Optional<OwnedRun>> of(Digest digest) {
-            return session -> session.first(SqlStatement.LAST_RUN, OwnedRun::read, Parameters.of("digest", digest));
-        }
-
-        private static OwnedRun read(ResultSet row) throws SQLException {
-            return new OwnedRun(
-                    Row.owner(row.getBytes("owner")),
-                    new LastRun(
-                            Optional.ofNullable(row.getBytes("result"))
-                                    .map(Bytes::of)
-                                    .orElseGet(Bytes::empty),
-                            Duration.ofMillis(row.getLong("retention_left")),
-                            Optional.of(Duration.ofMillis(row.getLong("run_age")))));
-        }
+    private static JobRecords.Run run(ResultSet row) throws SQLException {
+        return new JobRecords.Run(
+                Row.owner(row.getBytes("owner")),
+                Optional.ofNullable(row.getBytes("result")).map(Bytes::of).orElseGet(Bytes::empty),
+                Duration.ofMillis(row.getLong("retention_left")),
+                Duration.ofMillis(row.getLong("run_age")));
     }
 
     private Transition releaseWith(Hold hold, SqlStatement statement) {

@@ -11,21 +11,33 @@ import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.IdempotencyStore;
+import io.idempotent.spi.JobRecords;
 import io.idempotent.spi.Transition;
 
 /**
  * A store that can report when the record of a periodic job expired, and can expire such a record early. {@code Ticks}
  * needs both, so that the record of a late run or of an earlier schedule does not block the next run. No method throws.
+ *
+ * <p>Redis and the memory store implement this interface. The SQL store and an application's store provide the smaller
+ * {@link JobRecords} instead, which needs the age of every run.
  */
 public interface JobStore {
 
     /** Returns the store behind any cache, or empty if that store does not support jobs or cannot be opened now. */
     static Optional<JobStore> of(IdempotencyStore store) {
         try {
-            return LayeredStore.innermost(store) instanceof JobStore jobs ? Optional.of(jobs) : Optional.empty();
+            return open(store);
         } catch (StoreUnavailableException unopened) {
             return Optional.empty();
         }
+    }
+
+    /** Like {@link #of}, but throws {@link StoreUnavailableException} if the store cannot be opened now. */
+    static Optional<JobStore> open(IdempotencyStore store) {
+        IdempotencyStore innermost = LayeredStore.innermost(store);
+        return innermost instanceof JobStore jobs
+                ? Optional.of(jobs)
+                : innermost.jobRecords().map(JobRecordsAdapter::new);
     }
 
     /**

@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.Optional;
 
 import jakarta.enterprise.inject.Produces;
+import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.inject.Singleton;
 
 import io.idempotent.internal.memory.MemoryStore;
@@ -44,10 +45,23 @@ final class TestServer {
         if (!ProjectClasses.exists("org.hibernate.validator.cdi.ValidationExtension")) {
             validation.ifPresent(weld::addExtension);
         }
-        if (settings.replacesRedis()) {
+        if (settings.replacesCustomStore()) {
+            weld.addContainerLifecycleObserver(
+                    ContainerLifecycleObserver.afterBeanDiscovery(TestServer::hideStoreBean));
+        } else if (settings.replacesRedis()) {
             weld.addContainerLifecycleObserver(ContainerLifecycleObserver.beforeBeanDiscovery(
                     types -> types.addAnnotatedType(RedisInMemory.class, "redis")));
         }
+    }
+
+    /** Beside the test's database, the library would take the application's durable store for a volatile one. */
+    private static void hideStoreBean(AfterBeanDiscovery beans) {
+        beans.addBean()
+                .types(IdempotencyStore.class)
+                .scope(Singleton.class)
+                .alternative(true)
+                .priority(Integer.MAX_VALUE)
+                .createWith(any -> new MemoryStore(System::nanoTime));
     }
 
     /** A test can run without validation, for example if {@code validation.xml} names a class of the server. */

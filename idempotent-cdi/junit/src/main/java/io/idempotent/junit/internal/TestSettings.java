@@ -14,6 +14,7 @@ import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 /** Registers the settings of a test: its own override those that select the stores, and those the application's. */
 final class TestSettings {
     private static final List<String> REDIS = List.of("idempotent.redis.address", "idempotent.redis.config-file");
+    private static final String STORE = "idempotent.store";
     private static final String SUPPRESSED = "idempotent.suppress-checks";
 
     private final ConfigProviderResolver resolver = ConfigProviderResolver.instance();
@@ -24,11 +25,16 @@ final class TestSettings {
     /** The classes that are left out on purpose get no warning that they are not beans. */
     TestSettings(Map<String, String> ofTest, List<Class<?>> leftOut) {
         Map<String, String> overrides = new HashMap<>(Map.of(
-                "idempotent.store", "auto",
-                "idempotent.datasource", ServerBeans.DATASOURCE,
-                "idempotent.schema", "create",
-                "idempotent.sql.schema-name", "",
-                "idempotent.reconcile.interval", "100ms"));
+                STORE,
+                "auto",
+                "idempotent.datasource",
+                isCustom(ofTest.getOrDefault(STORE, "")) ? "" : ServerBeans.DATASOURCE,
+                "idempotent.schema",
+                "create",
+                "idempotent.sql.schema-name",
+                "",
+                "idempotent.reconcile.interval",
+                "100ms"));
         REDIS.forEach(name -> overrides.put(name, ""));
         application.getOptionalValue(SUPPRESSED, String.class).ifPresent(value -> overrides.put(SUPPRESSED, value));
         overrides.putAll(ofTest);
@@ -52,9 +58,22 @@ final class TestSettings {
                 .orElse(true);
     }
 
-    /** Returns whether the application names a Redis, and the test does not. */
+    /** Returns whether the application names a Redis, and the test names neither one nor a custom store. */
     boolean replacesRedis() {
-        return hasRedis(application) && !hasRedis(config);
+        return hasRedis(application) && !hasRedis(config) && !hasCustomStore(config);
+    }
+
+    /** Returns whether the test's database takes the place of the application's durable store bean. */
+    boolean replacesCustomStore() {
+        return hasCustomStore(application) && !hasCustomStore(config);
+    }
+
+    private static boolean hasCustomStore(Config settings) {
+        return isCustom(settings.getOptionalValue(STORE, String.class).orElse(""));
+    }
+
+    private static boolean isCustom(String store) {
+        return store.strip().equalsIgnoreCase("custom");
     }
 
     /** The raw value counts, since it may refer to an environment variable that only production has. */

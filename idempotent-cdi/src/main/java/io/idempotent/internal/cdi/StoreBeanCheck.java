@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.cdi;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.settings.Problem;
+import io.idempotent.internal.settings.Settings;
+import io.idempotent.internal.settings.Warnings;
+import io.idempotent.internal.store.CustomStore;
+import io.idempotent.internal.tx.ServerTransactions;
+import io.idempotent.spi.IdempotencyStore;
+import io.idempotent.spi.TenantDatabases;
+
+/** Checks that the application's store bean and the setting {@code idempotent.store} agree. */
+final class StoreBeanCheck {
+    private static final String PLACE = "idempotent.store=custom";
+
+    private StoreBeanCheck() {}
+
+    /** Returns the store of {@code idempotent.store=custom}, and adds the reasons why it cannot keep the guarantee. */
+    static Optional<CustomStore> customStore(CdiLookup server, Settings settings, List<Problem> problems) {
+        problems.addAll(problemsBesideTheBean(server, settings));
+        if (!server.hasOne(IdempotencyStore.class)) {
+            String text = server.has(IdempotencyStore.class)
+                    ? "there are several beans of type IdempotencyStore; give exactly one the qualifier @Default"
+                    : "there is no bean of type io.idempotent.spi.IdempotencyStore; make your store an"
+                            + " @ApplicationScoped bean, or replace this setting with idempotent.datasource";
+            problems.add(new Problem(Message.NO_STORE_BEAN, PLACE, text));
+            return Optional.empty();
+        }
+        IdempotencyStore bean = server.bean(IdempotencyStore.class).orElseThrow();
+        if (!bean.completesInTransaction()) {
+            problems.add(new Problem(
+                    Message.CUSTOM_STORE_WITHOUT_TRANSACTIONS,
+                    PLACE,
+                    "the store bean's completesInTransaction() is false, so a call could commit without its record and"
+                            + " run again; let the store write in the method's transaction, as TransactionContract"
+                            + " checks, or remove this setting to use it as a volatile store"));
+        }
+        return Optional.of(new CustomStore(bean));
+    }
+
+    private static List<Problem> problemsBesideTheBean(CdiLookup server, Settings settings) {
+        List<Problem> problems = new ArrayList<>();
+        if (!ServerTransactions.exist(server)) {
+            problems.add(
+                    new Problem(
+                            Message.CUSTOM_STORE_WITHOUT_TRANSACTIONS,
+                            PLACE,
+                            "this server has no Jakarta Transactions, which durable operations need; use a server that has them"));
+        }
+        if (settings.datasource().isPresent()) {
+            problems.add(new Problem(
+                    Message.DATASOURCE_BESIDE_CUSTOM_STORE,
+                    PLACE,
+                    "idempotent.datasource is set, too, but records must be in the one database that your methods write"
+                            + " to; remove idempotent.datasource, or remove this setting if they write there"));
+        }
+        if (server.has(TenantDatabases.class)) {
+            problems.add(new Problem(
+                    Message.DATASOURCE_BESIDE_CUSTOM_STORE,
+                    PLACE,
+                    "TenantDatabases routes only SQL datasources, so all tenants' records would be in the store bean;"
+                            + " implement TenantResolver instead, which keeps the tenants' keys apart in one store"));
+        }
+        return problems;
+    }
+
+    /** Warns if an application's only store is a volatile one that could be durable. */
+    static void warnIfTransactional(IdempotencyStore volatileStore) {
+        try {
+            if (volatileStore.completesInTransaction()) {
+                Warnings.log(new Problem(
+                        Message.TRANSACTIONAL_STORE_IS_VOLATILE,
+                        "idempotent.store",
+                        "the store bean completes in transactions, but counts as volatile, so a call without a"
+                                + " transaction can write, fail and write again; set idempotent.store=custom"));
+            }
+        } catch (RuntimeException notReady) {
+            // A volatile store's bean need not be usable before its first call, so this must not stop the start.
+        }
+    }
+}
