@@ -6,12 +6,13 @@ package io.idempotent;
 public enum Durability {
     /**
      * The library chooses {@link #DURABLE} if {@code idempotent.datasource} or an {@link IdempotencyDatasource} is set and {@code idempotent.store} is not
-     * {@code memory}, otherwise {@link #VOLATILE}.
+     * {@code memory}, or if {@code idempotent.store} is {@code custom}; otherwise {@link #VOLATILE}.
      */
     AUTO,
     /**
      * The record is a row in the application's database. If the method is transactional on that datasource, its changes
-     * commit exactly once per key within the retention period.
+     * commit exactly once per key within the retention period. With {@code idempotent.store=custom}, the application's
+     * store bean writes the record.
      */
     DURABLE,
     /**

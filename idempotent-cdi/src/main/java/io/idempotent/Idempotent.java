@@ -264,7 +264,8 @@ public @interface Idempotent {
      * With Redis alone, the method can run again after a crash, or after Redis has lost its data.
      *
      * @return the store for the records. The default is {@link Durability#AUTO}: the database if
-     *     {@code idempotent.datasource} is set, otherwise Redis
+     *     {@code idempotent.datasource} is set, the application's store bean with {@code idempotent.store=custom},
+     *     otherwise Redis
      */
     @Nonbinding
     Durability durability() default Durability.AUTO;

@@ -18,7 +18,7 @@ public interface Monitoring {
     /**
      * Checks whether each configured store responds.
      *
-     * @return the state of each store by its name, in this order: {@code database} or {@code memory}, then
+     * @return the state of each store by its name, in this order: {@code database}, {@code custom} or {@code memory}, then
      *     {@code redis}. If operations name datasources, {@code database} summarizes them, and is followed by
      *     {@code database:<name>} for each. The node can serve calls while only such an entry is down
      */

@@ -2,19 +2,23 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 import io.idempotent.testing.Application;
 import io.idempotent.testing.RedisProcess;
+import io.idempotent.testing.StoreBean;
 
 /** The stores that an application can be deployed on. */
 public enum StoreKind {
     MEMORY(false, false),
     REDIS(true, false),
     SQL(false, true),
-    TIERED(true, true);
+    TIERED(true, true),
+    CUSTOM(false, true);
 
     private final boolean redis;
     private final boolean durable;
@@ -37,13 +41,17 @@ public enum StoreKind {
         settings.putAll(more);
         Optional<RedisProcess> process = redis ? Optional.of(RedisProcess.started()) : Optional.empty();
         process.ifPresent(started -> settings.put("idempotent.redis.address", started.address()));
-        if (durable) {
+        List<Class<?>> all = new ArrayList<>(List.of(beans));
+        if (this == CUSTOM) {
+            settings.put("idempotent.store", "custom");
+            all.add(StoreBean.class);
+        } else if (durable) {
             settings.put("idempotent.datasource", "default");
         }
         if (!redis && !durable) {
             settings.put("idempotent.store", "memory");
         }
-        Application application = Application.start(settings, beans);
+        Application application = Application.start(settings, all.toArray(Class<?>[]::new));
         application.execute(Ledger.table(application.database()));
         return new Deployed(application, process);
     }

@@ -85,7 +85,7 @@ final class CallFactory {
                     origin(tenant, name, key.text()));
         }
         Digest digest = DigestEncoder.digest(tenant, principal, name, key.parts());
-        return new Call(stores.forTenant(operation, tenant), digest, key.payload(), origin(tenant, name, key.text()))
+        return new Call(withStore(operation, tenant), digest, key.payload(), origin(tenant, name, key.text()))
                 .comparedByName(key.payloadByName());
     }
 
@@ -104,12 +104,17 @@ final class CallFactory {
                 operation.definition().type() == KeyType.TOKEN ? "" : name,
                 List.of(CanonicalValue.text(request.key())));
         return new Call(
-                stores.forTenant(operation, tenant),
+                withStore(operation, tenant),
                 digest,
                 request.fingerprint(),
                 origin(tenant, name, request.key()),
                 Durations.longer(operation.definition().retention(), request.retention()),
                 request.usableUntil());
+    }
+
+    private Operation withStore(Operation operation, Optional<String> tenant) {
+        stores.checkBeanAtFirstCall(operation);
+        return stores.forTenant(operation, tenant);
     }
 
     private Reservation.Origin origin(Optional<String> tenant, String operation, String key) {

@@ -50,7 +50,6 @@ final class StartupReport {
     private final Map<DatasourceName, String> databases = new ConcurrentHashMap<>();
 
     private final AtomicBoolean isLogged = new AtomicBoolean();
-    private final AtomicBoolean hasCheckedStoreBean = new AtomicBoolean();
 
     StartupReport(DeployedApplication application, Settings settings, Stores stores, Operations operations) {
         this.application = application;
@@ -93,10 +92,6 @@ final class StartupReport {
     void applicationStarted() {
         if (!databases.isEmpty()) {
             log();
-        }
-        // This check creates the bean, which may depend on the application's startup code.
-        if (stores.datasources().all().isEmpty() && !hasCheckedStoreBean.getAndSet(true)) {
-            stores.volatileStore().ifPresent(StoreBeanCheck::warnIfTransactional);
         }
     }
 

@@ -32,7 +32,21 @@ final class StoreBeanCheck {
             problems.add(new Problem(Message.NO_STORE_BEAN, PLACE, text));
             return Optional.empty();
         }
-        IdempotencyStore bean = server.bean(IdempotencyStore.class).orElseThrow();
+        try {
+            return Optional.of(checked(server.bean(IdempotencyStore.class).orElseThrow(), problems));
+        } catch (RuntimeException failure) {
+            Problem problem = new Problem(
+                    Message.NO_STORE_BEAN,
+                    PLACE,
+                    "the store bean cannot be created (" + failure + "); make it @ApplicationScoped, and let it connect"
+                            + " at its first use if the application must start while the store is down");
+            Warnings.log(problem, failure);
+            problems.add(problem);
+            return Optional.empty();
+        }
+    }
+
+    private static CustomStore checked(IdempotencyStore bean, List<Problem> problems) {
         if (!bean.completesInTransaction()) {
             problems.add(new Problem(
                     Message.CUSTOM_STORE_WITHOUT_TRANSACTIONS,
@@ -41,7 +55,7 @@ final class StoreBeanCheck {
                             + " run again; let the store write in the method's transaction, as TransactionContract"
                             + " checks, or remove this setting to use it as a volatile store"));
         }
-        return Optional.of(new CustomStore(bean));
+        return new CustomStore(bean);
     }
 
     private static List<Problem> problemsBesideTheBean(CdiLookup server, Settings settings) {
@@ -65,7 +79,7 @@ final class StoreBeanCheck {
                     Message.DATASOURCE_BESIDE_CUSTOM_STORE,
                     PLACE,
                     "TenantDatabases routes only SQL datasources, so all tenants' records would be in the store bean;"
-                            + " implement TenantResolver instead, which keeps the tenants' keys apart in one store"));
+                            + " remove that bean, since a TenantResolver alone keeps the tenants' keys apart"));
         }
         return problems;
     }
@@ -81,7 +95,7 @@ final class StoreBeanCheck {
                                 + " transaction can write, fail and write again; set idempotent.store=custom"));
             }
         } catch (RuntimeException notReady) {
-            // A volatile store's bean need not be usable before its first call, so this must not stop the start.
+            // The call is about to use the bean, and reports this failure itself.
         }
     }
 }

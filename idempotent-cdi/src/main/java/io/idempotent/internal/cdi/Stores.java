@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -78,6 +79,7 @@ final class Stores {
     private final Optional<MemoryStore> memory;
     private final Optional<CustomStore> custom;
     private final Optional<IdempotencyStore> volatileStore;
+    private final AtomicBoolean isBeanChecked = new AtomicBoolean();
 
     /**
      * Opens the stores. Opening the database is postponed if the application may still have to migrate it.
@@ -226,6 +228,16 @@ final class Stores {
     /** Registers a listener that runs before the first use of each database. */
     void whenOpen(Consumer<SqlStore> listener) {
         factory.whenOpen(listener);
+    }
+
+    /**
+     * Warns once if the application may have forgotten {@code idempotent.store=custom}. Asking the bean creates it,
+     * which can block. So that is left to a synchronous call, which needs the bean anyway.
+     */
+    void checkBeanAtFirstCall(Operation operation) {
+        if (!wantsDatabase && !operation.isAsync() && !isBeanChecked.get() && !isBeanChecked.getAndSet(true)) {
+            volatileStore.ifPresent(StoreBeanCheck::warnIfTransactional);
+        }
     }
 
     /** Returns the operation with the tenant's own store if each tenant has a database, and otherwise unchanged. */

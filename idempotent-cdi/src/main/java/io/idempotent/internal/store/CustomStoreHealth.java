@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store;
 
+import io.idempotent.spi.Reservation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +26,7 @@ import io.idempotent.spi.Owner;
  * Finds out whether the application's store is up, and logs its failures. Thread-safe.
  *
  * <p>A failed step does not prove an outage, because a write conflict or a transaction timeout gives the same reply.
- * Its exception may also quote a key or a result. So the store is probed with a record that does not exist. Only that
+ * Its exception may also quote a key or a result. So the store is probed with a key that no call uses. Only that
  * probe begins or ends an outage, and only its exception is logged in full.
  */
 public final class CustomStoreHealth {
@@ -59,14 +61,24 @@ public final class CustomStoreHealth {
         try {
             Acquisition reply = store.inspect(ABSENT, any -> true);
             if (reply.equals(Acquisition.Refused.MISMATCH)) {
-                // The default of inspect replies so without asking the database. Every store implements release.
-                Hold nobody = new Hold(ABSENT, Fingerprint.NONE, Owner.fresh(), OptionalLong.of(1));
-                return store.release(nobody).cause();
+                // The default of inspect replies so without asking the database.
+reply = reserveAndRelease();
             }
             return reply instanceof Acquisition.Refused rejected ? rejected.cause() : Optional.empty();
         } catch (RuntimeException thrown) {
             return Optional.of(thrown);
         }
+    }
+
+    private Acquisition reserveAndRelease() {
+        Duration briefly = Duration.ofSeconds(1);
+        Reservation.Origin origin = new Reservation.Origin(Optional.empty(), "idempotent:probe", "probe");
+        Acquisition reply = store.acquire(new Reservation(ABSENT, Fingerprint.NONE, Owner.fresh(), briefly, briefly, origin));
+        if (reply instanceof Acquisition.Acquired acquired) {
+            // If the release fails, the lease expires by itself.
+            store.release(acquired.hold());
+        }
+        return reply;
     }
 
     /** Examines a failed step. A probe can take as long as the store's timeout, so only one call waits for it. */

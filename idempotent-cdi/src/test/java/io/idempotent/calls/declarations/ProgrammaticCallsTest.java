@@ -397,7 +397,7 @@ class ProgrammaticCallsTest {
                         .contains(
                                 switch (store) {
                                     case MEMORY -> "IDEMPOTENT-113";
-                                    case SQL, TIERED -> "IDEMPOTENT-114";
+                                    case SQL, TIERED, CUSTOM -> "IDEMPOTENT-114";
                                     case REDIS -> "";
                                 }));
     }

@@ -10,27 +10,39 @@ import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.InDoubtStoreContract;
-import io.idempotent.spi.InspectionContract;
+import io.idempotent.testkit.InspectionContract;
+import io.idempotent.testkit.SecondFingerprintContract;
+import io.idempotent.testkit.StoreFixture;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class MemoryStoreTest extends InDoubtStoreContract implements InspectionContract {
+class MemoryStoreTest extends InDoubtStoreContract implements StoreFixture {
     private final AtomicLong now = new AtomicLong(Long.MAX_VALUE - 5);
     private final MemoryStore store = new MemoryStore(now::get);
 
-    @Override
-    public IdempotencyStore inspected() {
-        return store();
+    @Nested
+    class Inspection extends InspectionContract {
+        Inspection() {
+            super(MemoryStoreTest.this);
+        }
+    }
+
+    @Nested
+    class SecondFingerprint extends SecondFingerprintContract {
+        SecondFingerprint() {
+            super(MemoryStoreTest.this);
+        }
     }
 
     @Override
-    protected IdempotencyStore store() {
+    public IdempotencyStore store() {
         return store;
     }
 
     @Override
-    protected void end(Digest digest) {
+    public void end(Digest digest) {
         now.addAndGet(RETENTION.toNanos());
     }
 

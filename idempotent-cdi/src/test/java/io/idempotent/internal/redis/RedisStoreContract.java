@@ -24,7 +24,7 @@ public abstract class RedisStoreContract extends StoreContract {
     }
 
     @Override
-    protected IdempotencyStore store() {
+    public IdempotencyStore store() {
         return store;
     }
 
@@ -34,7 +34,7 @@ public abstract class RedisStoreContract extends StoreContract {
     }
 
     @Override
-    protected void end(Digest digest) {
+    public void end(Digest digest) {
         redis.command("DEL", name(digest));
     }
 }

@@ -17,20 +17,22 @@ import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.Hold;
-import io.idempotent.spi.IdempotencyStore;
-import io.idempotent.spi.InspectionContract;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Renewal;
 import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.RedisProcess;
+import io.idempotent.testkit.InspectionContract;
+import io.idempotent.testkit.SecondFingerprintContract;
+import io.idempotent.testkit.StoreFixture;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class RedisStoreTest extends RedisStoreContract implements InspectionContract {
+class RedisStoreTest extends RedisStoreContract implements StoreFixture {
     private static final RedisProcess REDIS = RedisProcess.started();
     private static final RedisBackend CLIENT = Samples.backend(REDIS.address());
 
@@ -41,9 +43,18 @@ class RedisStoreTest extends RedisStoreContract implements InspectionContract {
         super(REDIS, new RedisStore(CLIENT.client(), PREFIX, AS_LONG_AS_IT_TAKES));
     }
 
-    @Override
-    public IdempotencyStore inspected() {
-        return store();
+    @Nested
+    class Inspection extends InspectionContract {
+        Inspection() {
+            super(RedisStoreTest.this);
+        }
+    }
+
+    @Nested
+    class SecondFingerprint extends SecondFingerprintContract {
+        SecondFingerprint() {
+            super(RedisStoreTest.this);
+        }
     }
 
     @AfterAll

@@ -10,7 +10,6 @@ import io.idempotent.internal.store.KeyHint;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.InDoubtStoreContract;
-import io.idempotent.spi.InspectionContract;
 import io.idempotent.spi.Reservation;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.TestDatabase;
@@ -25,16 +24,11 @@ import org.junit.jupiter.params.Parameter;
 class SqlStoreTest {
 
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-    abstract static class SqlStoreContract extends InDoubtStoreContract implements InspectionContract {
+    abstract static class SqlStoreContract extends InDoubtStoreContract {
         @Parameter
         TestDatabase database;
 
         private SqlFixture fixture;
-
-        @Override
-        public IdempotencyStore inspected() {
-            return store();
-        }
 
         @BeforeParameterizedClassInvocation(injectArguments = false)
         void start() {
