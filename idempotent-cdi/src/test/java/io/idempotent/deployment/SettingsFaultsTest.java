@@ -60,7 +60,7 @@ class SettingsFaultsTest {
 
     private static Map<String, String> wrongSettings() {
         return Map.ofEntries(
-                Map.entry("idempotent.store", "one of auto, memory"),
+                Map.entry("idempotent.store", "one of auto, memory, custom"),
                 Map.entry("idempotent.schema", "one of create, validate, none"),
                 Map.entry("idempotent.lease", "a duration from 1s to 1d" + NOTATIONS),
                 Map.entry("idempotent.max-result", "a whole number from 1 to 67108864"),

@@ -2,12 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store;
 
-import io.idempotent.spi.Reservation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.idempotent.internal.settings.LogThrottle;
@@ -18,9 +16,9 @@ import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Fingerprint;
-import io.idempotent.spi.Hold;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Owner;
+import io.idempotent.spi.Reservation;
 
 /**
  * Finds out whether the application's store is up, and logs its failures. Thread-safe.
@@ -62,7 +60,7 @@ public final class CustomStoreHealth {
             Acquisition reply = store.inspect(ABSENT, any -> true);
             if (reply.equals(Acquisition.Refused.MISMATCH)) {
                 // The default of inspect replies so without asking the database.
-reply = reserveAndRelease();
+                reply = reserveAndRelease();
             }
             return reply instanceof Acquisition.Refused rejected ? rejected.cause() : Optional.empty();
         } catch (RuntimeException thrown) {
@@ -73,7 +71,8 @@ reply = reserveAndRelease();
     private Acquisition reserveAndRelease() {
         Duration briefly = Duration.ofSeconds(1);
         Reservation.Origin origin = new Reservation.Origin(Optional.empty(), "idempotent:probe", "probe");
-        Acquisition reply = store.acquire(new Reservation(ABSENT, Fingerprint.NONE, Owner.fresh(), briefly, briefly, origin));
+        Acquisition reply =
+                store.acquire(new Reservation(ABSENT, Fingerprint.NONE, Owner.fresh(), briefly, briefly, origin));
         if (reply instanceof Acquisition.Acquired acquired) {
             // If the release fails, the lease expires by itself.
             store.release(acquired.hold());

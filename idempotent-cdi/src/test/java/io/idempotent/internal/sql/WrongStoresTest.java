@@ -117,11 +117,10 @@ class WrongStoresTest {
                         "joins the transaction",
                         "stepsOutsideTheTransaction_surviveItsRollback",
                         args -> sql.amend((Hold) args[0], (Bytes) args[1])),
-                new Fault(
-                        "release",
-                        "undoes a commit",
-                        "commitAndRelease_onlyOneWins",
-                        args -> { sql.release((Hold) args[0]); return sql.revoke((Hold) args[0]); }),
+                new Fault("release", "undoes a commit", "commitAndRelease_onlyOneWins", args -> {
+                    sql.release((Hold) args[0]);
+                    return sql.revoke((Hold) args[0]);
+                }),
                 new Fault("revoke", "is the default", "revoke_releasesTheCommittedRecordOfItsOwnerOnly", releases),
                 new Fault("doubt", "releases", "doubt_isUnsupportedOrRejectsDuplicates", releases),
                 new Fault(
