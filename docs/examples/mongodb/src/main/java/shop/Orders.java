@@ -12,6 +12,7 @@ import jakarta.transaction.Transactional;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Indexes;
+import io.idempotent.Durability;
 import io.idempotent.Idempotent;
 import io.quarkus.runtime.Startup;
 import org.bson.Document;
@@ -45,9 +46,9 @@ public class Orders {
         return new Receipt(id, order.number());
     }
 
-    /** Takes the key from the order itself, as a consumer of messages would. */
+    /** Takes the key from the order itself. DURABLE fails deployment if {@code idempotent.store=custom} is missing. */
     @Transactional
-    @Idempotent(name = "import-order", key = "#{order.number}", payload = "#{order}")
+    @Idempotent(name = "import-order", key = "#{order.number}", payload = "#{order}", durability = Durability.DURABLE)
     public Receipt addOnce(Order order) {
         return add(order);
     }

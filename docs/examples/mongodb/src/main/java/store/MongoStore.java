@@ -28,7 +28,6 @@ import org.bson.conversions.Bson;
 
 import static com.mongodb.client.model.Filters.and;
 import static com.mongodb.client.model.Filters.eq;
-import static store.Expressions.NOW;
 import static store.Expressions.op;
 import static store.StoredRecord.RUNNING;
 import static store.StoredRecord.SUCCEEDED;

@@ -66,6 +66,7 @@ class OrdersIT {
     @ValueSource(strings = {"/orders", "/orders/form", "/orders/import"})
     void retryGetsTheSameReceipt_andAnotherOrderItsOwn(String path) {
         String key = newKey(path);
+        assertThat(first.post(path, key, "{").statusCode()).isEqualTo(400);
         assertThat(first.post(path, key, order(number, 0)).statusCode()).isEqualTo(400);
 
         String receipt = confirmed(first.post(path, key, order(number, 1)));
@@ -134,7 +135,7 @@ class OrdersIT {
         String receipt = confirmed(first.post("/orders", other, order(other, 1)));
         String token = token(second);
         Instant expiry = Instant.now().plusSeconds(6);
-        confirmed(second.post("/orders/form", token, order(number, 1)));
+        confirmed(first.post("/orders/form", token, order(number, 1)));
         eventually().until(() -> Instant.now().isAfter(expiry));
 
         // The records become as old as they would be after the retention of seven days and the margin of one.

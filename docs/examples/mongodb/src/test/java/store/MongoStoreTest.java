@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
@@ -16,11 +17,14 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.Updates;
+import io.idempotent.Recovery;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.IdempotencyStore;
+import io.idempotent.spi.Owner;
 import io.idempotent.spi.Renewal;
+import io.idempotent.spi.Reservation;
 import io.idempotent.spi.StoreContract;
 import io.idempotent.spi.Transition;
 import io.idempotent.testkit.InspectionContract;
@@ -142,6 +146,24 @@ class MongoStoreTest extends StoreContract implements StoreFixture {
         Bson longExpired = Updates.set("until", Instant.now().minus(Duration.ofDays(1)));
         assertThat(collection.updateOne(eq(id), longExpired).getModifiedCount()).isOne();
         eventually().until(() -> collection.countDocuments(eq(id)) == 0);
+    }
+
+    @Test
+    void expiredToken_isReplayedWhileItsRecordLasts_andThenRejected() {
+        Digest digest = anyDigest();
+        store.completeApart(acquired(token(digest, Instant.now().plus(RETENTION))), keep("done"));
+        assertSucceeded(store.acquire(token(digest, Instant.EPOCH)), "done");
+
+        awaitPurge(MongoStore.RECORDS, id(digest));
+
+        assertThat(store.acquire(token(digest, Instant.EPOCH))).isEqualTo(Acquisition.Refused.EXPIRED);
+        assertThat(store.inspect(digest, any -> true)).isEqualTo(new Acquisition.InProgress(Duration.ZERO));
+    }
+
+    private static Reservation token(Digest digest, Instant deadline) {
+        Reservation.Origin origin = reservation(digest).origin();
+        return new Reservation(
+                digest, fingerprint(1), Owner.fresh(), LEASE, RETENTION, origin, Recovery.RETRY, Optional.of(deadline));
     }
 
     @Test

@@ -12,6 +12,7 @@ import com.arjuna.ats.arjuna.AtomicAction;
 import com.mongodb.MongoException;
 import com.mongodb.client.MongoCollection;
 import org.bson.Document;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,6 +44,12 @@ class MongoTransactionsTest {
         mongo.database().createCollection(orders.getNamespace().getCollectionName());
         MANAGER.begin();
         insert(transactions, "first");
+    }
+
+    /** A test that fails must not leave its transaction to the next one. */
+    @AfterEach
+    void detach() throws Exception {
+        MANAGER.suspend();
     }
 
     @Test

@@ -11,7 +11,7 @@ public final class LocalMongo {
     private LocalMongo() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        int port = Integer.getInteger("port", 27017);
+        int port = Integer.getInteger("mongodb.port", 27017);
         try (Cluster mongo = Cluster.replicaSet(Path.of("target"), List.of(port))) {
             System.out.println("MongoDB runs at " + mongo.url() + " until you press Ctrl-C.");
             Thread.currentThread().join();
