@@ -134,6 +134,7 @@ class LinksTest {
                 ROOT.resolve("docs/examples/shop"),
                 ROOT.resolve("docs/examples/webhooks"),
                 ROOT.resolve("docs/examples/jakarta-data"),
+                ROOT.resolve("docs/examples/mongodb"),
                 ROOT.resolve("docs/examples/quarkus-panache"),
                 ROOT.resolve("docs/examples/quarkus-kafka"))) {
             try (Stream<Path> files = Files.walk(module.resolve("src"))) {
