@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package checkout;
+
+import io.idempotent.Idempotent;
+import io.idempotent.WhenInProgress;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.transaction.Transactional;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Writes each fact once, however often it is reported. The keys last ten years, because a late refund reports its
+ * payment again. A duplicate waits, because a callback often arrives together with the response.
+ */
+@ApplicationScoped
+public class Ledger {
+    @PersistenceContext
+    EntityManager entities;
+
+    /** Whatever else must happen once for a paid order, such as releasing it for shipping, belongs in this method. */
+    @Transactional
+    @Idempotent(name = "book-payment", key = "#{charge.id}", payload = {"#{charge.order}", "#{charge.cents}"},
+            whenInProgress = WhenInProgress.WAIT, retention = "P3650D")
+    public void addPayment(Charge charge) {
+        entities.persist(new LedgerEntry(LedgerEntry.Kind.PAYMENT, charge, charge.cents()));
+    }
+
+    @Transactional
+    @Idempotent(name = "book-decline", key = "#{charge.id}", payload = "#{charge.order}",
+            whenInProgress = WhenInProgress.WAIT, retention = "P3650D")
+    public void addDecline(Charge charge) {
+        entities.persist(new LedgerEntry(LedgerEntry.Kind.DECLINE, charge, 0));
+    }
+
+    @Transactional
+    @Idempotent(name = "book-refund", key = {"#{refund.charge}", "#{refund.number}"}, payload = "#{refund.cents}",
+            whenInProgress = WhenInProgress.WAIT, retention = "P3650D")
+    public void addRefund(Refund refund) {
+        entities.persist(new LedgerEntry(refund));
+    }
+
+    public List<LedgerEntry> entries(String order) {
+        return entities.createQuery("SELECT e FROM LedgerEntry e WHERE e.orderNo = ?1 ORDER BY e.id", LedgerEntry.class)
+                .setParameter(1, order).getResultList();
+    }
+
+    public Optional<Charge> payment(String order) {
+        return entries(order).stream().filter(entry -> entry.getKind() == LedgerEntry.Kind.PAYMENT).findFirst()
+                .map(entry -> new Charge(entry.getCharge(), order, entry.round(), entry.getCents(), Status.PAID));
+    }
+
+    /**
+     * Returns 0 if there is none. Counting the declines would be wrong: one from elsewhere, such as a payment link,
+     * would end a round that is still in doubt.
+     */
+    public int lastDeclinedRound(String order) {
+        return entries(order).stream().filter(entry -> entry.getKind() == LedgerEntry.Kind.DECLINE)
+                .mapToInt(LedgerEntry::round).max().orElse(0);
+    }
+}

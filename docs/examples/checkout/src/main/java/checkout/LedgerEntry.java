@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package checkout;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.Id;
+import jakarta.persistence.Index;
+import jakarta.persistence.Table;
+import org.jspecify.annotations.Nullable;
+
+/** A row that never changes. Its cents are positive for a payment, negative for a refund, and 0 for a decline. */
+@Entity
+@Table(name = "ledger", indexes = @Index(columnList = "orderNo"))
+public class LedgerEntry {
+    public enum Kind { PAYMENT, DECLINE, REFUND }
+
+    @Id
+    @GeneratedValue
+    private long id;
+
+    @Enumerated(EnumType.STRING)
+    private Kind kind;
+
+    private String orderNo;
+    private String charge;
+    private int roundNo;
+    private @Nullable String refund;
+    private long cents;
+
+    @SuppressWarnings("NullAway.Init") // JPA sets the fields.
+    protected LedgerEntry() {}
+
+    LedgerEntry(Kind kind, Charge charge, long cents) {
+        this.kind = kind;
+        this.orderNo = charge.order();
+        this.charge = charge.id();
+        this.roundNo = charge.round();
+        this.cents = cents;
+    }
+
+    LedgerEntry(Refund refund) {
+        this.kind = Kind.REFUND;
+        this.orderNo = refund.order();
+        this.charge = refund.charge();
+        this.refund = refund.number();
+        this.cents = -refund.cents();
+    }
+
+    public String getOrder() { return orderNo; }
+
+    public Kind getKind() { return kind; }
+
+    public String getCharge() { return charge; }
+
+    public @Nullable String getRefund() { return refund; }
+
+    public long getCents() { return cents; }
+
+    int round() { return roundNo; }
+}

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package checkout;
+
+import io.idempotent.Reconciles;
+import io.idempotent.spi.DoubtfulAttempt;
+import io.idempotent.spi.Reconciler;
+import io.idempotent.spi.Verdict;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Instant;
+
+/** Settles a refund in doubt, in the same way as {@link ChargeReconciler}. */
+@ApplicationScoped
+@Reconciles("refund")
+public class RefundReconciler implements Reconciler {
+    @Inject
+    PaymentProvider provider;
+
+    @Inject
+    Bookkeeper bookkeeper;
+
+    @Override
+    public Verdict reconcile(DoubtfulAttempt attempt) {
+        boolean mayArrive = attempt.inDoubtSince().plus(PaymentProvider.LONGEST_DELAY).isAfter(Instant.now());
+        Refund refund = provider.findRefund(attempt.childKey("refund")).orElse(null);
+        if (refund == null) {
+            return mayArrive ? Verdict.unknown("not there yet") : Verdict.didNotHappen("never arrived");
+        }
+        if (refund.status() == Status.PENDING) {
+            return Verdict.unknown("pending at the provider");
+        }
+        bookkeeper.book(refund);
+        return Verdict.happened(refund, "the provider has it");
+    }
+}

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package checkout;
+
+import jakarta.json.bind.Jsonb;
+import jakarta.json.bind.JsonbBuilder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Runs the shop and the simulated provider until Ctrl-C. Both keep their books in {@code target}. */
+public final class Demo {
+    private static final Path BOOKS = Path.of("target", "provider.json");
+    private static final Jsonb JSON = JsonbBuilder.create();
+
+    private Demo() {}
+
+    public static void main(String[] arguments) throws Exception {
+        SavingProvider provider = new SavingProvider();
+        if (Files.exists(BOOKS)) {
+            provider.restart(JSON.fromJson(Files.readString(BOOKS), SimulatedProvider.Books.class));
+        }
+        try (ProviderServer remote = new ProviderServer(provider)) {
+            Map<String, String> settings = new HashMap<>(remote.settings());
+            // Without WRITE_DELAY=0, H2 loses its last commits when it is killed.
+            settings.put("database.url", "jdbc:h2:./target/database;WRITE_DELAY=0");
+            Server shop = new Server(Integer.parseInt(arguments[0]), settings, "--postbootcommandfile", "payara/h2.txt");
+            Process process = shop.start(ProcessBuilder.Redirect.INHERIT);
+
+            int sent = 0;
+            while (!process.waitFor(10, TimeUnit.SECONDS)) {
+                provider.decidePending();
+                provider.save();
+                List<String> callbacks = provider.callbacks();
+                callbacks.subList(sent, callbacks.size()).forEach(shop::callback);
+                sent = callbacks.size();
+            }
+            System.exit(process.exitValue());
+        }
+    }
+
+    /** Saves its books before it responds. It charges the card "lost", and then loses the response. */
+    private static final class SavingProvider extends SimulatedProvider {
+        @Override
+        public Charge charge(String key, String order, int round, long cents, String card) {
+            Charge charge = super.charge(key, order, round, cents, card);
+            save();
+            if (card.equals("lost")) {
+                throw new ProviderException("The connection broke");
+            }
+            return charge;
+        }
+
+        @Override
+        public Refund refund(String key, String charge, String number, long cents) {
+            Refund refund = super.refund(key, charge, number, cents);
+            save();
+            return refund;
+        }
+
+        synchronized void save() {
+            try {
+                Path next = Files.writeString(BOOKS.resolveSibling("provider.tmp"), JSON.toJson(books()));
+                Files.move(next, BOOKS, StandardCopyOption.ATOMIC_MOVE);
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
+        }
+    }
+}
