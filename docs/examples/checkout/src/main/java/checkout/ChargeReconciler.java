@@ -2,13 +2,15 @@
 // Copyright the Idempotent for Jakarta EE authors
 package checkout;
 
+import java.time.Instant;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+
 import io.idempotent.Reconciles;
 import io.idempotent.spi.DoubtfulAttempt;
 import io.idempotent.spi.Reconciler;
 import io.idempotent.spi.Verdict;
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
-import java.time.Instant;
 
 /** Asks the provider about a charge in doubt, and books it. The library calls it even if nobody retries. */
 @ApplicationScoped
@@ -22,7 +24,8 @@ public class ChargeReconciler implements Reconciler {
 
     @Override
     public Verdict reconcile(DoubtfulAttempt attempt) {
-        boolean mayArrive = attempt.inDoubtSince().plus(PaymentProvider.LONGEST_DELAY).isAfter(Instant.now());
+        boolean mayArrive =
+                attempt.inDoubtSince().plus(PaymentProvider.LONGEST_DELAY).isAfter(Instant.now());
         Charge charge = provider.findCharge(attempt.childKey("card")).orElse(null);
         if (charge == null) {
             return mayArrive ? Verdict.unknown("not there yet") : Verdict.didNotHappen("never arrived");

@@ -2,12 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package checkout;
 
-import io.idempotent.IdempotencyContext;
-import io.idempotent.Idempotent;
-import io.idempotent.Recovery;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+
+import io.idempotent.IdempotencyContext;
+import io.idempotent.Idempotent;
+import io.idempotent.Recovery;
 
 /** Charges once in each round. After any failure, the round is blocked until {@link ChargeReconciler} has decided. */
 @ApplicationScoped
@@ -22,8 +23,13 @@ public class Charges {
     IdempotencyContext context;
 
     @Transactional(Transactional.TxType.NOT_SUPPORTED)
-    @Idempotent(name = "charge", key = {"#{order}", "#{round}"}, payload = "#{cents}",
-            recovery = Recovery.RECONCILE, childKeys = "card", retention = "P3650D")
+    @Idempotent(
+            name = "charge",
+            key = {"#{order}", "#{round}"},
+            payload = "#{cents}",
+            recovery = Recovery.RECONCILE,
+            childKeys = "card",
+            retention = "P3650D")
     public Charge charge(String order, int round, long cents, String card) {
         Charge charge = provider.charge(context.childKey("card"), order, round, cents, card);
         bookkeeper.book(charge);

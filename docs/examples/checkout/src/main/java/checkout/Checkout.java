@@ -2,9 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package checkout;
 
+import java.util.Optional;
+
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.util.Optional;
 
 /**
  * Pays and refunds orders. All checks are here, before the idempotent methods, because an exception in one of those

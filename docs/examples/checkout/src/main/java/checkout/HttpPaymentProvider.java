@@ -2,11 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package checkout;
 
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
-import jakarta.json.bind.Jsonb;
-import jakarta.json.bind.JsonbBuilder;
-import jakarta.json.bind.JsonbException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -17,7 +12,15 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.json.bind.Jsonb;
+import jakarta.json.bind.JsonbBuilder;
+import jakarta.json.bind.JsonbException;
+
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** The client of the simulated provider. Replace it with yours, which also needs timeouts and must not resend blindly. */
@@ -26,7 +29,8 @@ public class HttpPaymentProvider implements PaymentProvider {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Jsonb JSON = JsonbBuilder.create();
 
-    private final HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
+    private final HttpClient client =
+            HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
 
     @Inject
     @ConfigProperty(name = "provider.url")

@@ -2,14 +2,16 @@
 // Copyright the Idempotent for Jakarta EE authors
 package checkout;
 
-import io.idempotent.Idempotent;
-import io.idempotent.WhenInProgress;
+import java.util.List;
+import java.util.Optional;
+
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
-import java.util.List;
-import java.util.Optional;
+
+import io.idempotent.Idempotent;
+import io.idempotent.WhenInProgress;
 
 /**
  * Writes each fact once, however often it is reported. The keys last ten years, because a late refund reports its
@@ -18,37 +20,53 @@ import java.util.Optional;
 @ApplicationScoped
 public class Ledger {
     @PersistenceContext
+    @SuppressWarnings("NullAway.Init") // The server sets the field.
     EntityManager entities;
 
     /** Whatever else must happen once for a paid order, such as releasing it for shipping, belongs in this method. */
     @Transactional
-    @Idempotent(name = "book-payment", key = "#{charge.id}", payload = {"#{charge.order}", "#{charge.cents}"},
-            whenInProgress = WhenInProgress.WAIT, retention = "P3650D")
+    @Idempotent(
+            name = "book-payment",
+            key = "#{charge.id}",
+            payload = {"#{charge.order}", "#{charge.cents}"},
+            whenInProgress = WhenInProgress.WAIT,
+            retention = "P3650D")
     public void addPayment(Charge charge) {
         entities.persist(new LedgerEntry(LedgerEntry.Kind.PAYMENT, charge, charge.cents()));
     }
 
     @Transactional
-    @Idempotent(name = "book-decline", key = "#{charge.id}", payload = "#{charge.order}",
-            whenInProgress = WhenInProgress.WAIT, retention = "P3650D")
+    @Idempotent(
+            name = "book-decline",
+            key = "#{charge.id}",
+            payload = "#{charge.order}",
+            whenInProgress = WhenInProgress.WAIT,
+            retention = "P3650D")
     public void addDecline(Charge charge) {
         entities.persist(new LedgerEntry(LedgerEntry.Kind.DECLINE, charge, 0));
     }
 
     @Transactional
-    @Idempotent(name = "book-refund", key = {"#{refund.charge}", "#{refund.number}"}, payload = "#{refund.cents}",
-            whenInProgress = WhenInProgress.WAIT, retention = "P3650D")
+    @Idempotent(
+            name = "book-refund",
+            key = {"#{refund.charge}", "#{refund.number}"},
+            payload = "#{refund.cents}",
+            whenInProgress = WhenInProgress.WAIT,
+            retention = "P3650D")
     public void addRefund(Refund refund) {
         entities.persist(new LedgerEntry(refund));
     }
 
     public List<LedgerEntry> entries(String order) {
         return entities.createQuery("SELECT e FROM LedgerEntry e WHERE e.orderNo = ?1 ORDER BY e.id", LedgerEntry.class)
-                .setParameter(1, order).getResultList();
+                .setParameter(1, order)
+                .getResultList();
     }
 
     public Optional<Charge> payment(String order) {
-        return entries(order).stream().filter(entry -> entry.getKind() == LedgerEntry.Kind.PAYMENT).findFirst()
+        return entries(order).stream()
+                .filter(entry -> entry.getKind() == LedgerEntry.Kind.PAYMENT)
+                .findFirst()
                 .map(entry -> new Charge(entry.getCharge(), order, entry.round(), entry.getCents(), Status.PAID));
     }
 
@@ -57,7 +75,10 @@ public class Ledger {
      * would end a round that is still in doubt.
      */
     public int lastDeclinedRound(String order) {
-        return entries(order).stream().filter(entry -> entry.getKind() == LedgerEntry.Kind.DECLINE)
-                .mapToInt(LedgerEntry::round).max().orElse(0);
+        return entries(order).stream()
+                .filter(entry -> entry.getKind() == LedgerEntry.Kind.DECLINE)
+                .mapToInt(LedgerEntry::round)
+                .max()
+                .orElse(0);
     }
 }

@@ -9,13 +9,18 @@ import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.Id;
 import jakarta.persistence.Index;
 import jakarta.persistence.Table;
+
 import org.jspecify.annotations.Nullable;
 
 /** A row that never changes. Its cents are positive for a payment, negative for a refund, and 0 for a decline. */
 @Entity
 @Table(name = "ledger", indexes = @Index(columnList = "orderNo"))
 public class LedgerEntry {
-    public enum Kind { PAYMENT, DECLINE, REFUND }
+    public enum Kind {
+        PAYMENT,
+        DECLINE,
+        REFUND
+    }
 
     @Id
     @GeneratedValue
@@ -49,15 +54,27 @@ public class LedgerEntry {
         this.cents = -refund.cents();
     }
 
-    public String getOrder() { return orderNo; }
+    public String getOrder() {
+        return orderNo;
+    }
 
-    public Kind getKind() { return kind; }
+    public Kind getKind() {
+        return kind;
+    }
 
-    public String getCharge() { return charge; }
+    public String getCharge() {
+        return charge;
+    }
 
-    public @Nullable String getRefund() { return refund; }
+    public @Nullable String getRefund() {
+        return refund;
+    }
 
-    public long getCents() { return cents; }
+    public long getCents() {
+        return cents;
+    }
 
-    int round() { return roundNo; }
+    int round() {
+        return roundNo;
+    }
 }

@@ -2,18 +2,20 @@
 // Copyright the Idempotent for Jakarta EE authors
 package checkout;
 
+import java.util.List;
+
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
-import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 
 /** Every request is safe to retry. Add your authentication: here anyone can set a price, pay and refund. */
@@ -34,8 +36,8 @@ public class OrderResource {
 
     @PUT
     @Consumes("application/x-www-form-urlencoded")
-    public void place(@PathParam("order") String order, @FormParam("cents") @Nullable String cents) {
-        orders.place(id("order", order), amount(cents));
+    public void place(@PathParam("order") String order, MultivaluedMap<String, String> form) {
+        orders.place(id("order", order), amount(form.getFirst("cents")));
     }
 
     @GET
@@ -47,19 +49,20 @@ public class OrderResource {
     @POST
     @Path("payment")
     @Consumes("application/x-www-form-urlencoded")
-    public Response pay(@PathParam("order") String order, @FormParam("card") @Nullable String card) {
-        Charge charge = checkout.pay(id("order", order), id("card", card));
+    public Response pay(@PathParam("order") String order, MultivaluedMap<String, String> form) {
+        Charge charge = checkout.pay(id("order", order), id("card", form.getFirst("card")));
         return respond(charge.status(), charge);
     }
 
     @PUT
     @Path("refunds/{number}")
     @Consumes("application/x-www-form-urlencoded")
-    public Response refund(@PathParam("order") String order, @PathParam("number") String number,
-            @FormParam("cents") @Nullable String cents) {
-        Refund refund = checkout.refund(id("order", order), id("refund", number), amount(cents));
+    public Response refund(
+            @PathParam("order") String order, @PathParam("number") String number, MultivaluedMap<String, String> form) {
+        Refund refund = checkout.refund(id("order", order), id("refund", number), amount(form.getFirst("cents")));
         if (refund.status() == Status.DECLINED) {
-            throw new RejectedException(422, "The provider declined. Check what is left to refund, and use a new number.");
+            throw new RejectedException(
+                    422, "The provider declined. Check what is left to refund, and use a new number.");
         }
         return respond(refund.status(), refund);
     }

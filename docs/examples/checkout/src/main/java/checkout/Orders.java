@@ -2,15 +2,17 @@
 // Copyright the Idempotent for Jakarta EE authors
 package checkout;
 
-import io.idempotent.Idempotent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
 
+import io.idempotent.Idempotent;
+
 @ApplicationScoped
 public class Orders {
     @PersistenceContext
+    @SuppressWarnings("NullAway.Init") // The server sets the field.
     EntityManager entities;
 
     @Transactional

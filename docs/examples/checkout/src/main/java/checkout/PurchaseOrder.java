@@ -23,7 +23,11 @@ public class PurchaseOrder {
         this.cents = cents;
     }
 
-    String number() { return orderNo; }
+    String number() {
+        return orderNo;
+    }
 
-    long cents() { return cents; }
+    long cents() {
+        return cents;
+    }
 }

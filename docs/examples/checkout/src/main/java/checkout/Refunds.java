@@ -2,12 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package checkout;
 
-import io.idempotent.IdempotencyContext;
-import io.idempotent.Idempotent;
-import io.idempotent.Recovery;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+
+import io.idempotent.IdempotencyContext;
+import io.idempotent.Idempotent;
+import io.idempotent.Recovery;
 
 /** Sends each refund once, in the same way as {@link Charges}. */
 @ApplicationScoped
@@ -22,8 +23,13 @@ public class Refunds {
     IdempotencyContext context;
 
     @Transactional(Transactional.TxType.NOT_SUPPORTED)
-    @Idempotent(name = "refund", key = {"#{charge}", "#{number}"}, payload = "#{cents}",
-            recovery = Recovery.RECONCILE, childKeys = "refund", retention = "P3650D")
+    @Idempotent(
+            name = "refund",
+            key = {"#{charge}", "#{number}"},
+            payload = "#{cents}",
+            recovery = Recovery.RECONCILE,
+            childKeys = "refund",
+            retention = "P3650D")
     public Refund refund(String charge, String number, long cents) {
         Refund refund = provider.refund(context.childKey("refund"), charge, number, cents);
         bookkeeper.book(refund);

@@ -19,7 +19,10 @@ public class RejectedException extends RuntimeException {
     public static class Mapper implements ExceptionMapper<RejectedException> {
         @Override
         public Response toResponse(RejectedException rejected) {
-            return Response.status(rejected.status).type("text/plain").entity(rejected.getMessage() + "\n").build();
+            return Response.status(rejected.status)
+                    .type("text/plain")
+                    .entity(rejected.getMessage() + "\n")
+                    .build();
         }
     }
 }

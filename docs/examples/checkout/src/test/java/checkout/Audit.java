@@ -2,10 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package checkout;
 
-import jakarta.enterprise.context.Dependent;
-import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
+
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Compares the ledger with the provider's books, row by row. */

@@ -4,11 +4,11 @@ package checkout;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Writes and signs callbacks as the provider does. */

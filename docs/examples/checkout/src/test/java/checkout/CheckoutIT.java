@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package checkout;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -17,10 +16,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -37,7 +39,9 @@ class CheckoutIT {
     @BeforeAll
     static void start() throws Exception {
         Awaitility.setDefaultTimeout(Duration.ofMinutes(4));
-        database = EmbeddedPostgres.builder().setPGStartupWait(Duration.ofMinutes(2)).start();
+        database = EmbeddedPostgres.builder()
+                .setPGStartupWait(Duration.ofMinutes(2))
+                .start();
         remote = new ProviderServer(provider);
         Path commands = Files.writeString(Path.of("target", "postgresql.txt"), """
                 create-jdbc-connection-pool --restype javax.sql.DataSource \
@@ -45,12 +49,22 @@ class CheckoutIT {
                 --property serverName=127.0.0.1:portNumber=%d:databaseName=postgres:user=postgres:password=none checkout
                 set resources.jdbc-resource.jdbc/__default.pool-name=checkout
                 """.formatted(database.getPort()));
-        URI driver = org.postgresql.Driver.class.getProtectionDomain().getCodeSource().getLocation().toURI();
+        URI driver = org.postgresql.Driver.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI();
         Map<String, String> settings = new HashMap<>(remote.settings());
         // These two settings only shorten the wait after a crash.
         settings.put("idempotent.lease", "10s");
         settings.put("idempotent.reconcile.interval", "500ms");
-        shop = new Server(freePort(), settings, "--addlibs", Path.of(driver).toString(), "--postbootcommandfile", commands.toString());
+        shop = new Server(
+                freePort(),
+                settings,
+                "--addlibs",
+                Path.of(driver).toString(),
+                "--postbootcommandfile",
+                commands.toString());
         assertThat(startNode()).contains("Stores: PostgreSQL").doesNotContain("IDEMPOTENT-");
     }
 
@@ -88,9 +102,13 @@ class CheckoutIT {
         assertThat(status(pay("K-paid", "amex"))).isEqualTo(200);
         assertThat(status(pay("K-declined", "amex"))).isEqualTo(200);
         assertThat(status(refund("K-refunded", "1", "20"))).isEqualTo(200);
-        assertThat(provider.callbacks()).map(body -> status(shop.callback(body))).containsOnly(204);
+        assertThat(provider.callbacks())
+                .map(body -> status(shop.callback(body)))
+                .containsOnly(204);
         assertThat(orders).map(provider::paidCharges).map(List::size).containsOnly(1);
-        assertThat(orders).map(CheckoutIT::booked).containsExactly(List.of(100L), List.of(0L, 100L), List.of(100L, -20L));
+        assertThat(orders)
+                .map(CheckoutIT::booked)
+                .containsExactly(List.of(100L), List.of(0L, 100L), List.of(100L, -20L));
     }
 
     @Test
@@ -153,6 +171,8 @@ class CheckoutIT {
         place("B-1");
         assertRejected(shop.form("PUT", "orders/B-1", "cents=1"), 422, "key-reused");
         assertRejected(shop.form("POST", "orders/B-1/payment", ""), 400, "card");
+        assertThat(status(shop.send("POST", "orders/B-1/payment", "", "Accept", "*/*")))
+                .isIn(400, 415);
         assertRejected(refund("B-1", "1", "20"), 409, "not paid");
         assertThat(status(pay("B-1", "visa"))).isEqualTo(200);
 
@@ -170,9 +190,11 @@ class CheckoutIT {
     @Test
     void forgedOrMalformedCallback_booksNothing() throws Exception {
         place("F-1");
-        String body = Callbacks.body(provider.charge("link", "F-1", 0, 100, "visa").id(), "paid");
+        String body =
+                Callbacks.body(provider.charge("link", "F-1", 0, 100, "visa").id(), "paid");
         assertRejected(shop.send("POST", "callbacks", body, "Content-Type", "application/json"), 403, "X-Signature");
-        assertRejected(shop.send("POST", "callbacks", body, "X-Signature", Callbacks.signature("{}")), 403, "X-Signature");
+        assertRejected(
+                shop.send("POST", "callbacks", body, "X-Signature", Callbacks.signature("{}")), 403, "X-Signature");
         for (String malformed : List.of("", "null", "[1]", "{", "{\"status\": \"paid\"}")) {
             assertRejected(shop.callback(malformed), 400, "Send");
         }
@@ -194,7 +216,8 @@ class CheckoutIT {
     private static String startNode() throws IOException {
         Path file = Files.createTempFile(Path.of("target"), "tests-", ".log");
         node = shop.start(ProcessBuilder.Redirect.to(file.toFile()));
-        String log = await().until(() -> Files.readString(file, ISO_8859_1), text -> !node.isAlive() || text.contains("ready in"));
+        String log = await().until(
+                        () -> Files.readString(file, ISO_8859_1), text -> !node.isAlive() || text.contains("ready in"));
         assertThat(log).contains("was successfully deployed");
         return log;
     }
@@ -216,12 +239,15 @@ class CheckoutIT {
     }
 
     private static void assertRejected(CompletableFuture<HttpResponse<String>> call, int status, String reason) {
-        assertThat(status(call) + " " + call.join().body()).startsWith(status + " ").contains(reason);
+        assertThat(status(call) + " " + call.join().body())
+                .startsWith(status + " ")
+                .contains(reason);
     }
 
     /** Waits until no call is running or in doubt. */
     private static void awaitSettled() {
-        await().until(() -> numbers("SELECT id FROM idempotency_reservation WHERE state IN ('P', 'D')").isEmpty());
+        await().until(() -> numbers("SELECT id FROM idempotency_reservation WHERE state IN ('P', 'D')")
+                .isEmpty());
     }
 
     private static List<Long> booked(String order) throws SQLException {

@@ -2,15 +2,17 @@
 // Copyright the Idempotent for Jakarta EE authors
 package checkout;
 
+import java.time.Duration;
+import java.util.List;
+
 import io.idempotent.InDoubtException;
 import io.idempotent.testkit.Deliveries;
 import io.idempotent.testkit.TestRecords;
-import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 /** These single stories run with the library's own scan for calls in doubt. */
 class CheckoutTest extends WithSimulatedProvider {
@@ -38,7 +40,9 @@ class CheckoutTest extends WithSimulatedProvider {
         assertThrows(InDoubtException.class, () -> checkout.pay("SO-7", "amex"));
 
         TestRecords.letPass(Duration.ofMinutes(11));
-        Deliveries.assertOnce(() -> checkout.pay("SO-7", "amex"), () -> provider.paidCharges("SO-7").size());
+        Deliveries.assertOnce(
+                () -> checkout.pay("SO-7", "amex"),
+                () -> provider.paidCharges("SO-7").size());
         assertEquals(List.of(100L), booked("SO-7"));
     }
 

@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package checkout;
 
-import jakarta.json.bind.Jsonb;
-import jakarta.json.bind.JsonbBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,6 +11,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+
+import jakarta.json.bind.Jsonb;
+import jakarta.json.bind.JsonbBuilder;
 
 /** Runs the shop and the simulated provider until Ctrl-C. Both keep their books in {@code target}. */
 public final class Demo {
@@ -30,7 +31,8 @@ public final class Demo {
             Map<String, String> settings = new HashMap<>(remote.settings());
             // Without WRITE_DELAY=0, H2 loses its last commits when it is killed.
             settings.put("database.url", "jdbc:h2:./target/database;WRITE_DELAY=0");
-            Server shop = new Server(Integer.parseInt(arguments[0]), settings, "--postbootcommandfile", "payara/h2.txt");
+            Server shop =
+                    new Server(Integer.parseInt(arguments[0]), settings, "--postbootcommandfile", "payara/h2.txt");
             Process process = shop.start(ProcessBuilder.Redirect.INHERIT);
 
             int sent = 0;

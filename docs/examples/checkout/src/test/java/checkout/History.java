@@ -2,16 +2,19 @@
 // Copyright the Idempotent for Jakarta EE authors
 package checkout;
 
-import io.idempotent.InDoubtException;
-import io.idempotent.OperationInProgressException;
-import io.idempotent.testkit.TestRecords;
-import jakarta.enterprise.context.Dependent;
-import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+
+import io.idempotent.InDoubtException;
+import io.idempotent.OperationInProgressException;
+import io.idempotent.testkit.TestRecords;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What happens to two orders: random events, then a quiet time in which everything settles, and then the audit. */
@@ -75,7 +78,9 @@ class History {
 
         for (String order : ORDERS) {
             pay(order, "visa");
-            assertThat(provider.paidCharges(order)).as("a customer with a good card has paid").isNotEmpty();
+            assertThat(provider.paidCharges(order))
+                    .as("a customer with a good card has paid")
+                    .isNotEmpty();
             audit.check(order);
         }
     }
@@ -89,7 +94,9 @@ class History {
             case 12 -> letPass(oneOf(List.of(Duration.ofMinutes(11), Duration.ofDays(40))));
             case 13 -> delayedRequestsArriveJustInTime();
             default -> {
-                step("a payment link for " + order + " is declined", () -> provider.charge("link", order, 0, PRICE, "declined"));
+                step(
+                        "a payment link for " + order + " is declined",
+                        () -> provider.charge("link", order, 0, PRICE, "declined"));
                 latestCallback();
             }
         }

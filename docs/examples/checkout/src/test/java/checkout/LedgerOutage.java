@@ -4,6 +4,7 @@ package checkout;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+
 import org.h2.api.Trigger;
 
 /** A trigger that makes the database reject the ledger's rows. */

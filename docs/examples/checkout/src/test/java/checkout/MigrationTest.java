@@ -2,6 +2,18 @@
 // Copyright the Idempotent for Jakarta EE authors
 package checkout;
 
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.transaction.Transactional;
+
 import io.idempotent.IdempotencyContext;
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
@@ -12,17 +24,8 @@ import io.idempotent.TransactionLostException;
 import io.idempotent.junit.IdempotentTest;
 import io.idempotent.testkit.Deliveries;
 import io.idempotent.testkit.TestRecords;
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
-import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
-import jakarta.transaction.Transactional;
-import java.sql.SQLException;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -76,14 +79,19 @@ class MigrationTest extends WithSimulatedProvider {
             }
         }
 
-        @Idempotent(name = "old-charge", key = {"#{order}", "#{card}"}, recovery = Recovery.RECONCILE, childKeys = "card")
+        @Idempotent(
+                name = "old-charge",
+                key = {"#{order}", "#{card}"},
+                recovery = Recovery.RECONCILE,
+                childKeys = "card")
         Charge chargeByCard(String order, String card) {
             return provider.charge(context.childKey("card"), order, 0, 100, card);
         }
 
         private boolean hasPayment(Charge charge) {
             return ledger.entries(charge.order()).stream()
-                    .anyMatch(entry -> entry.getKind() == LedgerEntry.Kind.PAYMENT && entry.getCharge().equals(charge.id()));
+                    .anyMatch(entry -> entry.getKind() == LedgerEntry.Kind.PAYMENT
+                            && entry.getCharge().equals(charge.id()));
         }
 
         private void write(Charge charge) {
@@ -104,7 +112,8 @@ class MigrationTest extends WithSimulatedProvider {
         desk.bookIfPaid(PAID);
         try (var connection = database.getConnection();
                 var statement = connection.createStatement()) {
-            assertThat(statement.executeUpdate(extend.replace("book-payment", "old-book"))).isOne();
+            assertThat(statement.executeUpdate(extend.replace("book-payment", "old-book")))
+                    .isOne();
         }
         desk.bookIfPaid(OTHER);
 
@@ -120,7 +129,8 @@ class MigrationTest extends WithSimulatedProvider {
         desk.bookIfPaid(PAID);
         desk.bookUnlessInLedger(PAID);
         assertThat(booked("SO-7")).containsExactly(100L);
-        Deliveries.assertOnce(() -> desk.bookUnlessInLedger(OTHER), () -> booked("SO-8").size());
+        Deliveries.assertOnce(
+                () -> desk.bookUnlessInLedger(OTHER), () -> booked("SO-8").size());
 
         ledger.addPayment(PAID);
         assertThat(booked("SO-7")).containsExactly(100L, 100L);
@@ -132,7 +142,8 @@ class MigrationTest extends WithSimulatedProvider {
         desk.bookIfPaid(PAID);
         assertThat(booked("SO-7")).isEmpty();
 
-        IdempotencyRecord usedUp = records.find("old-book", Optional.empty(), Optional.empty(), "C-1").orElseThrow();
+        IdempotencyRecord usedUp = records.find("old-book", Optional.empty(), Optional.empty(), "C-1")
+                .orElseThrow();
         records.runAgain(usedUp.id(), "operator", "the payment has no row");
         desk.bookIfPaid(PAID);
         assertThat(booked("SO-7")).containsExactly(100L);
@@ -140,10 +151,12 @@ class MigrationTest extends WithSimulatedProvider {
 
     @Test
     void markNotDone_keepsTheKeyFree_butRollsBackACallersTransaction() throws Exception {
-        assertThrows(TransactionLostException.class, () -> Deliveries.crashBeforeCommit(() -> desk.bookOrRelease(PENDING)));
+        assertThrows(
+                TransactionLostException.class, () -> Deliveries.crashBeforeCommit(() -> desk.bookOrRelease(PENDING)));
 
         desk.bookOrRelease(PENDING);
-        Deliveries.assertOnce(() -> desk.bookOrRelease(PAID), () -> booked("SO-7").size());
+        Deliveries.assertOnce(
+                () -> desk.bookOrRelease(PAID), () -> booked("SO-7").size());
     }
 
     @Test

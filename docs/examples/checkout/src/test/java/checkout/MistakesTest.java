@@ -3,21 +3,22 @@
 package checkout;
 
 import java.sql.SQLException;
+
+import jakarta.annotation.PostConstruct;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+
 import io.idempotent.Idempotent;
 import io.idempotent.Reconciles;
 import io.idempotent.Recovery;
 import io.idempotent.junit.IdempotentTest;
 import io.idempotent.spi.DoubtfulAttempt;
 import io.idempotent.spi.Verdict;
-import jakarta.annotation.PostConstruct;
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
-import jakarta.transaction.Transactional;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 /** Each test replaces one bean with a plausible but wrong one, and the simulation must notice. Do not copy these beans. */
 class MistakesTest {
@@ -77,8 +78,13 @@ class MistakesTest {
         static class Wrong extends Charges {
             @Override
             @Transactional(Transactional.TxType.NOT_SUPPORTED)
-            @Idempotent(name = "charge", key = {"#{order}", "#{card}"}, payload = "#{cents}",
-                    recovery = Recovery.RECONCILE, childKeys = "card", retention = "P3650D")
+            @Idempotent(
+                    name = "charge",
+                    key = {"#{order}", "#{card}"},
+                    payload = "#{cents}",
+                    recovery = Recovery.RECONCILE,
+                    childKeys = "card",
+                    retention = "P3650D")
             public Charge charge(String order, int round, long cents, String card) {
                 return super.charge(order, round, cents, card);
             }

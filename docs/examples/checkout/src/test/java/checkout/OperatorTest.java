@@ -2,12 +2,15 @@
 // Copyright the Idempotent for Jakarta EE authors
 package checkout;
 
-import io.idempotent.IdempotencyRecords;
-import io.idempotent.junit.IdempotentTest;
-import jakarta.inject.Inject;
 import java.io.IOException;
 import javax.sql.DataSource;
+
+import jakarta.inject.Inject;
+
+import io.idempotent.IdempotencyRecords;
+import io.idempotent.junit.IdempotentTest;
 import org.junit.jupiter.api.Test;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -62,18 +65,32 @@ class OperatorTest extends WithSimulatedProvider {
         assertThat(booked("SO-7")).containsExactly(100L, 100L);
     }
 
+    @Test
+    void freedRefund_canBeSentWithACorrectedAmount() {
+        orders.place("SO-7", 100);
+        checkout.pay("SO-7", "visa");
+        provider.nextRequest(SimulatedProvider.Network.LOSES_REQUEST);
+        assertThrows(ProviderException.class, () -> checkout.refund("SO-7", "1", 20));
+        records.free(records.inDoubt(1).get(0).id(), "operator", "it never arrived");
+
+        checkout.refund("SO-7", "1", 30);
+        assertThat(booked("SO-7")).containsExactly(100L, -30L);
+    }
+
     /** Returns what the operator finds at the provider under the child key that the console shows. */
     private Charge chargeInDoubt(String card) {
         orders.place("SO-7", 100);
         provider.nextRequest(SimulatedProvider.Network.LOSES_RESPONSE);
         assertThrows(ProviderException.class, () -> checkout.pay("SO-7", card));
-        return provider.findCharge(records.inDoubt(1).get(0).childKeys().get("card")).orElseThrow();
+        return provider.findCharge(records.inDoubt(1).get(0).childKeys().get("card"))
+                .orElseThrow();
     }
 
     private void enterHappened(Charge charge) {
         String result = """
                 {"id": "%s", "order": "SO-7", "round": 1, "cents": 100, "status": "%s"}""".formatted(charge.id(), charge.status());
-        assertThat(records.happenedWithJson(records.inDoubt(1).get(0).id(), result, "operator", "the provider has it")).isTrue();
+        assertThat(records.happenedWithJson(records.inDoubt(1).get(0).id(), result, "operator", "the provider has it"))
+                .isTrue();
     }
 
     private void resendCallback() throws IOException {

@@ -17,7 +17,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Payara Micro with the WAR, in a process of its own. */
 final class Server {
-    private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<String> command = new ArrayList<>();
     private final AtomicInteger events = new AtomicInteger();
     private final int port;
@@ -31,7 +32,10 @@ final class Server {
     }
 
     Process start(ProcessBuilder.Redirect log) throws IOException {
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log).start();
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(log)
+                .start();
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
         return process;
     }
@@ -42,12 +46,21 @@ final class Server {
 
     CompletableFuture<HttpResponse<String>> callback(String callback) {
         String body = Callbacks.withEventId(callback, events.incrementAndGet());
-        return send("POST", "callbacks", body, "Content-Type", "application/json", "X-Signature", Callbacks.signature(body));
+        return send(
+                "POST",
+                "callbacks",
+                body,
+                "Content-Type",
+                "application/json",
+                "X-Signature",
+                Callbacks.signature(body));
     }
 
     CompletableFuture<HttpResponse<String>> send(String method, String path, String body, String... headers) {
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/checkout/" + path))
-                .timeout(Duration.ofMinutes(1)).headers(headers).method(method, HttpRequest.BodyPublishers.ofString(body));
+                .timeout(Duration.ofMinutes(1))
+                .headers(headers)
+                .method(method, HttpRequest.BodyPublishers.ofString(body));
         return client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 }

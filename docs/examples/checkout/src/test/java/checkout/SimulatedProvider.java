@@ -2,13 +2,15 @@
 // Copyright the Idempotent for Jakarta EE authors
 package checkout;
 
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Alternative;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Alternative;
 
 /**
  * A payment provider with its own books. It does not deduplicate: each request that arrives moves money, whatever its
@@ -51,23 +53,35 @@ public class SimulatedProvider implements PaymentProvider {
 
     @Override
     public synchronized Optional<Charge> findCharge(String key) {
-        return charges.stream().filter(row -> row.key().equals(key)).map(ChargeRow::charge).findFirst();
+        return charges.stream()
+                .filter(row -> row.key().equals(key))
+                .map(ChargeRow::charge)
+                .findFirst();
     }
 
     @Override
     public synchronized Optional<Refund> findRefund(String key) {
-        return refunds.stream().filter(row -> row.key().equals(key)).map(RefundRow::refund).findFirst();
+        return refunds.stream()
+                .filter(row -> row.key().equals(key))
+                .map(RefundRow::refund)
+                .findFirst();
     }
 
     @Override
     public synchronized Charge getCharge(String id) {
-        return charges.stream().map(ChargeRow::charge).filter(charge -> charge.id().equals(id)).findFirst()
+        return charges.stream()
+                .map(ChargeRow::charge)
+                .filter(charge -> charge.id().equals(id))
+                .findFirst()
                 .orElseThrow(() -> new ProviderException("The provider has no such charge"));
     }
 
     @Override
     public synchronized List<Refund> getRefunds(String charge) {
-        return refunds.stream().map(RefundRow::refund).filter(refund -> refund.charge().equals(charge)).toList();
+        return refunds.stream()
+                .map(RefundRow::refund)
+                .filter(refund -> refund.charge().equals(charge))
+                .toList();
     }
 
     private <T> T transmit(Supplier<T> request) {
@@ -75,7 +89,7 @@ public class SimulatedProvider implements PaymentProvider {
         Runnable meanwhile = beforeResponse;
         nextRequest(Network.WORKS);
         if (fate == Network.DELAYS_REQUEST) {
-            delayed.add(request::get);
+            delayed.add(new FutureTask<>(request::get));
         } else if (fate != Network.LOSES_REQUEST) {
             T response = request.get();
             meanwhile.run();
@@ -118,11 +132,13 @@ public class SimulatedProvider implements PaymentProvider {
     }
 
     private void report(Charge charge) {
-        report(charge.id(), switch (charge.status()) {
-            case PENDING -> "pending";
-            case PAID -> "paid";
-            case DECLINED -> "failed";
-        });
+        report(
+                charge.id(),
+                switch (charge.status()) {
+                    case PENDING -> "pending";
+                    case PAID -> "paid";
+                    case DECLINED -> "failed";
+                });
     }
 
     private void report(String charge, String status) {
@@ -173,8 +189,10 @@ public class SimulatedProvider implements PaymentProvider {
     }
 
     synchronized List<Charge> paidCharges(String order) {
-        return charges.stream().map(ChargeRow::charge)
-                .filter(charge -> charge.order().equals(order) && charge.status() == Status.PAID).toList();
+        return charges.stream()
+                .map(ChargeRow::charge)
+                .filter(charge -> charge.order().equals(order) && charge.status() == Status.PAID)
+                .toList();
     }
 
     synchronized Books books() {

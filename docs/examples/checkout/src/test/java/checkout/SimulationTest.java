@@ -2,8 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package checkout;
 
-import io.idempotent.junit.IdempotentTest;
 import java.sql.SQLException;
+
+import io.idempotent.junit.IdempotentTest;
 import org.junit.jupiter.api.Test;
 
 @IdempotentTest(settings = Reconciliation.NO_SCAN)

@@ -2,12 +2,16 @@
 // Copyright the Idempotent for Jakarta EE authors
 package checkout;
 
-import io.idempotent.junit.IdempotentTest;
-import jakarta.inject.Inject;
 import java.util.List;
 
+import jakarta.inject.Inject;
+
+import io.idempotent.junit.IdempotentTest;
+
 /** The tests that extend this class run the shop's beans against the simulated provider. */
-@IdempotentTest(include = SimulatedProvider.class, exclude = HttpPaymentProvider.class,
+@IdempotentTest(
+        include = SimulatedProvider.class,
+        exclude = HttpPaymentProvider.class,
         settings = "provider.callback-secret=" + Callbacks.SECRET)
 abstract class WithSimulatedProvider {
     @Inject
