@@ -37,8 +37,9 @@ public class BillingWebhook {
     private static final Jsonb JSON = JsonbBuilder.create();
 
     @Inject
-    Ledger ledger;
+    InvoicePayments payments;
 
+    /** This key must stay the event's id. With the invoice's number, "invoice.created" would use up the key. */
     @POST
     @Signed
     @Consumes("application/json")
@@ -48,7 +49,7 @@ public class BillingWebhook {
         // Each type of event has other data, so only this type is read as an invoice.
         if (event.getString("type").equals("invoice.paid")) {
             Invoice invoice = JSON.fromJson(event.getJsonObject("data").toString(), Invoice.class);
-            ledger.add(invoice.number(), invoice.amount());
+            payments.book(invoice.number(), invoice.amount());
         }
         return Response.noContent().build();
     }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.Objects;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -49,7 +50,14 @@ public class CallbackResource {
         if (signature == null || !isSigned(body, signature, secret)) {
             throw new ForbiddenException();
         }
-        desk.book(provider, JSON.fromJson(new ByteArrayInputStream(body), Payment.class));
+        Payment payment = JSON.fromJson(new ByteArrayInputStream(body), Payment.class);
+        // A provider that sends no status reports only paid payments.
+        switch (Objects.requireNonNullElse(payment.status(), "paid")) {
+            case "paid" -> desk.book(provider, payment);
+            case "pending", "failed" -> {}
+            // An acknowledgement would lose a payment whose provider has another word for "paid".
+            default -> throw new IllegalStateException("Unknown payment status; add it to CallbackResource");
+        }
         return "success";
     }
 

@@ -4,4 +4,4 @@ package webhooks;
 
 import java.math.BigDecimal;
 
-public record Payment(String id, String orderNo, BigDecimal amount) {}
+public record Payment(String id, String orderNo, BigDecimal amount, String status) {}

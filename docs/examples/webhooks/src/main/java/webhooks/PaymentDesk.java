@@ -8,6 +8,7 @@ import jakarta.transaction.Transactional;
 
 import io.idempotent.Idempotent;
 
+/** Call this bean only for a paid payment. Its key lasts ten years, because a late refund reports the payment again. */
 @ApplicationScoped
 public class PaymentDesk {
     @Inject
@@ -18,7 +19,7 @@ public class PaymentDesk {
             name = "book-payment",
             key = {"#{provider}", "#{payment.id}"},
             payload = {"#{payment.orderNo}", "#{payment.amount}"},
-            retention = "P30D")
+            retention = "P3650D")
     public void book(String provider, Payment payment) {
         ledger.add(payment.orderNo(), payment.amount());
     }

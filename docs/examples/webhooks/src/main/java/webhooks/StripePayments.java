@@ -21,7 +21,7 @@ public class StripePayments {
             name = "stripe-payment",
             key = "#{intent}",
             payload = {"#{minorUnits}", "#{currency}"},
-            retention = "P35D")
+            retention = "P3650D")
     public void book(String intent, long minorUnits, String currency) {
         ledger.add(intent + "-" + currency, BigDecimal.valueOf(minorUnits));
     }

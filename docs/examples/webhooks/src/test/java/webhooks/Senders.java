@@ -136,7 +136,7 @@ final class Senders {
                         standard("msg_array", "{\"type\": \"plans.deleted\", \"data\": [1, 2]}", now)),
                 standard("msg_1", body, now - 1),
                 standard("msg_1", body, now),
-                List.of(),
+                List.of(standard("msg_3", body, now)),
                 List.of(
                         json("billing", body).header("webhook-id", "msg_1"),
                         standard("msg_1", body, now).setHeader("webhook-id", "msg_2"),
@@ -145,7 +145,7 @@ final class Senders {
     }
 
     /** A proxy may change the case of header names. */
-    private HttpRequest.Builder standard(String id, String body, long time) throws Exception {
+    HttpRequest.Builder standard(String id, String body, long time) throws Exception {
         return json("billing", body)
                 .header("Webhook-Id", id)
                 .header("webhook-timestamp", Long.toString(time))
@@ -193,29 +193,29 @@ final class Senders {
                 .header("X-Hub-Signature-256", "sha256=" + hmac(settings.getProperty("github.secret"), body));
     }
 
-    /** Two notifications of one payment. */
+    /** A payment is pending, fails, and is then reported as paid in two notifications. */
     private Sender callback() throws GeneralSecurityException {
         String body = """
-                {"notification": "n-1", "id": "P-1", "orderNo": "SO-7", "amount": 99.90}""";
+                {"notification": "n-1", "id": "P-1", "orderNo": "SO-7", "amount": 99.90, "status": "paid"}""";
         return new Sender(
                 "SO-7",
                 "99.90",
                 "ledger",
                 "200 success",
                 false,
-                List.of(),
+                List.of(callback(body.replace("paid", "pending")), callback(body.replace("paid", "failed"))),
                 callback(body),
                 callback(body),
                 List.of(callback(body.replace("n-1", "n-2"))),
                 List.of(json("callbacks/acme", body), callback(body).setHeader("X-Signature", "00")));
     }
 
-    private HttpRequest.Builder callback(String body) throws GeneralSecurityException {
+    HttpRequest.Builder callback(String body) throws GeneralSecurityException {
         return json("callbacks/acme", body)
                 .header("X-Signature", hmac(settings.getProperty("callbacks.secret.acme"), body));
     }
 
-    Sender alipay(String order, String paid, String... laterStatuses) throws GeneralSecurityException {
+    private Sender alipay(String order, String paid, String... laterStatuses) throws GeneralSecurityException {
         String app = settings.getProperty("alipay.app-id");
         String first = notification(app, order, paid, "10:00:00");
         List<HttpRequest.Builder> later = new ArrayList<>();

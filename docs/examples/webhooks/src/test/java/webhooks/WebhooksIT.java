@@ -88,6 +88,8 @@ class WebhooksIT {
         assertThat(second.headers().allValues("Content-Type"))
                 .isEqualTo(first.headers().allValues("Content-Type"));
 
+        // GitHub redelivers for three days. The other senders can mention a payment again after years.
+        letPass(Duration.ofDays(sender.table().equals("ledger") ? 1000 : 3));
         sender.later().forEach(event -> acknowledged(sender, event));
         assertForgeriesAreRejected(sender);
         assertThat(booked(sender.order())).isOne();
@@ -103,14 +105,27 @@ class WebhooksIT {
     }
 
     @Test
-    void alipayRecord_outlastsTheRefundPeriod() throws Exception {
-        Sender alipay = new Senders(server, alipayKeys).alipay("SO-8", "TRADE_SUCCESS");
-        acknowledged(alipay, alipay.delivery());
+    void callback_isNotAcknowledgedWithAnUnknownStatus_andIsBookedWithoutAny() throws Exception {
+        Senders senders = new Senders(server, alipayKeys);
+        String body = "{\"id\": \"P-8\", \"orderNo\": \"SO-8\", \"amount\": 5%s}";
 
-        long nextYear = Instant.now().plus(Duration.ofDays(367)).toEpochMilli();
-        assertThat(database.count(
-                        "idempotency_reservation WHERE key_text = '20260101220018' AND expires_at > " + nextYear))
-                .isOne();
+        assertThat(status(senders.callback(body.formatted(", \"status\": \"settled\""))))
+                .isEqualTo(500);
+        assertThat(booked("SO-8")).isZero();
+        assertThat(status(senders.callback(body.formatted("")))).isEqualTo(200);
+        assertThat(booked("SO-8")).isOne();
+    }
+
+    @Test
+    void twoInvoicesWithOneAmount_areBothBooked() throws Exception {
+        Senders senders = new Senders(server, alipayKeys);
+        String body = "{\"type\": \"invoice.paid\", \"data\": {\"number\": \"%s\", \"amount\": 5}}";
+        long now = Instant.now().getEpochSecond();
+        for (String invoice : List.of("I-1", "I-2")) {
+            assertThat(status(senders.standard("msg_" + invoice, body.formatted(invoice), now)))
+                    .isEqualTo(204);
+            assertThat(booked(invoice)).isOne();
+        }
     }
 
     @Test
@@ -237,6 +252,11 @@ class WebhooksIT {
         assertThat(script.start().getInputStream()).asString(UTF_8).contains(REPLAYED + ": true");
         assertThat(booked("S-1")).isOne();
         assertThat(server.send(server.request("ledger/S-1")).body()).isEqualTo("1\n");
+    }
+
+    private static void letPass(Duration time) throws SQLException {
+        database.execute("UPDATE idempotency_reservation SET expires_at = expires_at - " + time.toMillis()
+                + " WHERE operation <> 'idempotent:secret'");
     }
 
     private static void crashPoint(String id, String when) throws SQLException {
