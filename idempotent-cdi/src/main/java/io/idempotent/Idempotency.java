@@ -9,11 +9,13 @@ import jakarta.enterprise.util.TypeLiteral;
  * message listener, in a scheduler, or on {@code this}. It is an injectable, thread-safe bean.
  *
  * <pre>{@code
- * IdempotentOperation<Receipt> book = idempotency.operation("payments.book", Receipt.class).build();
+ * IdempotentOperation<Receipt> book = idempotency.operation("payments.book", Receipt.class)
+ *         .retention(Duration.ofDays(3650))
+ *         .build();
  *
- * Receipt receipt = book.key(channel, notification.notifyId())
- *         .payload(notification.orderNo(), notification.amount())
- *         .call(() -> ledger.book(notification));
+ * Receipt receipt = book.key(provider, payment.id())
+ *         .payload(payment.orderNo(), payment.amount())
+ *         .call(() -> ledger.book(payment));
  * }</pre>
  *
  * <p>The guarantees are those of {@link Idempotent}. Define each operation under a stable name. No annotated method and

@@ -14,7 +14,7 @@ import java.lang.annotation.Target;
  * {@link Idempotent#key()}, this annotation does not need the compiler option {@code -parameters}.
  *
  * <pre>{@code
- * Receipt book(@IdempotencyKey String channel, @IdempotencyKey("notifyId") Notification notification)
+ * Receipt book(@IdempotencyKey String provider, @IdempotencyKey("id") Payment payment)
  * Receipt refund(@IdempotencyKey({"order.number", "sequence"}) Refund refund)
  * }</pre>
  */

@@ -110,7 +110,8 @@ public interface IdempotencyRecords {
     boolean free(String id, String who, String why);
 
     /**
-     * Marks a call in doubt as done, and stores the given result. Duplicates then get that result.
+     * Marks a call in doubt as done, and stores the given result. Duplicates then get that result. Neither the method
+     * nor its reconciler runs, so first write the rows that they would have written.
      *
      * @param id the {@link IdempotencyRecord#id()} that you have read
      * @param result what the method would have returned; null only if the method returns nothing

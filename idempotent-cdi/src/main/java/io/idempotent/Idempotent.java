@@ -18,9 +18,10 @@ import jakarta.interceptor.InterceptorBinding;
  * <pre>{@code
  * @Transactional
  * @Idempotent(name = "book-payment",
- *             key = {"#{channel}", "#{notification.notifyId}"},
- *             payload = {"#{notification.orderNo}", "#{notification.amount}"})
- * public Receipt book(String channel, Notification notification) { ... }
+ *             key = {"#{provider}", "#{payment.id}"},
+ *             payload = {"#{payment.orderNo}", "#{payment.amount}"},
+ *             retention = "P3650D")
+ * public Receipt book(String provider, Payment payment) { ... }
  * }</pre>
  *
  * <p>The first call with a key runs the method, and the library stores the result in the key's <em>record</em>. Any
@@ -31,7 +32,8 @@ import jakarta.interceptor.InterceptorBinding;
  * <p><b>Keys.</b> By default the key comes from the arguments: set {@link #key()}, or mark parameters with
  * {@link IdempotencyKey}. If a part of the key is null, blank or unreadable, the call is rejected with
  * {@link KeyInvalidException} before the method runs. Set {@link #type()} to read the key from an HTTP header, or to
- * make the key optional.
+ * make the key optional. Use the id of the thing that must happen once, such as a payment, and not the id of a message
+ * that reports it.
  *
  * <p><b>Failures.</b> If the method fails and its transaction rolls back, the library releases the key, so that a retry
  * runs the method again. {@link #replayOn()} and {@link #recovery()} can change that. If the transaction commits
@@ -135,7 +137,7 @@ public @interface Idempotent {
      * <p>Several expressions form a composite key. Literal text may surround an expression, as in
      * <code>"order-#{order.number}"</code>.
      *
-     * <p>Four options change how a value is treated. <code>"#{text(event.id)}"</code> makes the number 42 and the
+     * <p>Four options change how a value is treated. <code>"#{text(order.id)}"</code> makes the number 42 and the
      * string "42" the same key. <code>"#{optional(scan.truck)}"</code> allows a null or blank value.
      * <code>"#{anyLength(body)}"</code> allows more than 255 characters. <code>"#{content(form)}"</code> makes a whole
      * object or collection the key. {@link KeyPart} has the details.
@@ -334,7 +336,8 @@ public @interface Idempotent {
 
     /**
      * Sets how long the library retains the record of a finished call. A duplicate that arrives after this time runs
-     * the method again, so choose a time that is longer than any sender keeps retrying.
+     * the method again, so choose a time that is longer than any sender keeps retrying. If the key is a payment's id,
+     * choose years, because a late refund can report the payment again.
      *
      * @return at least 1 second. The default is 7 days in a database
      *     ({@code idempotent.sql.retention}), and otherwise 1 day ({@code idempotent.redis.retention})

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * another factory method. Immutable.
  *
  * <pre>{@code
- * scan.key(KeyPart.text(event.parcelId()), KeyPart.optional(event.truck())).run(() -> record(event));
+ * ship.key(KeyPart.text(parcel.orderId()), KeyPart.optional(parcel.partNo())).run(() -> dispatch(parcel));
  * }</pre>
  */
 public final class KeyPart {

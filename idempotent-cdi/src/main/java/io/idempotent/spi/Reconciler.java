@@ -17,7 +17,8 @@ package io.idempotent.spi;
  * happened. The reconciler then has two options. It can write the missing data itself, idempotently and in its own
  * transaction, and return {@link Verdict#happened}; nothing else will write it afterwards. Or it can return
  * {@link Verdict#didNotHappen}, so that the next call runs again with the same
- * {@link DoubtfulAttempt#childKey(String) child key}.
+ * {@link DoubtfulAttempt#childKey(String) child key}. That second option is safe only if the remote system still
+ * deduplicates by that key, and the data stays missing until somebody retries.
  */
 @FunctionalInterface
 public interface Reconciler {
