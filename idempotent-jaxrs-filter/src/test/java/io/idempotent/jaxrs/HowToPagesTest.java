@@ -180,8 +180,10 @@ class HowToPagesTest {
 
     @Test
     void guide() throws Exception {
-        List<Page> pages =
-                List.of(Page.of("guide/first-method.md"), Page.of("guide/keys.md"), Page.of("guide/failures.md"));
+        List<Page> pages = List.of(
+                Page.of("guide/first-method.md"),
+                Page.of("guide/keys.md", "Payment", "PaymentDesk", "NotificationResource"),
+                Page.of("guide/failures.md"));
         play(List.of(), pages, server -> assertThat(rows(server, "bob")).isOne());
     }
 }

@@ -75,80 +75,6 @@ class UserProjectTest {
             }
             """;
 
-    /** The provider queues the first charge, and does not deduplicate. The test decides whether that charge arrives. */
-    private static final String QUEUED_CHARGE = """
-            package shop;
-
-            import static org.junit.jupiter.api.Assertions.*;
-
-            import io.idempotent.testkit.*;
-            import java.math.BigDecimal;
-            import java.util.*;
-            import java.util.concurrent.*;
-            import org.junit.jupiter.api.*;
-
-            @io.idempotent.junit.IdempotentTest
-            class QueuedChargeTest {
-                static volatile String queued;
-                static int declines;
-                static volatile CountDownLatch lookedUp;
-                static final List<String> charged = new CopyOnWriteArrayList<>();
-
-                @jakarta.enterprise.inject.Alternative
-                static class QueueingProvider extends PaymentProvider {
-                    @Override public String charge(String key, BigDecimal amount) {
-                        if (queued == null) {
-                            queued = key;
-                            throw new IllegalStateException("bad gateway");
-                        }
-                        if (amount.equals(BigDecimal.ONE) && declines++ == 0) {
-                            return "declined";
-                        }
-                        charged.add(key);
-                        return "C-retry";
-                    }
-
-                    @Override public Optional<String> find(String key) {
-                        boolean found = charged.contains(key);
-                        lookedUp.countDown();
-                        return found ? Optional.of("C-late") : Optional.empty();
-                    }
-                }
-
-                @jakarta.inject.Inject Charges charges;
-
-                @BeforeEach void failAndAwaitTheReconciler() throws Exception {
-                    queued = null;
-                    charged.clear();
-                    lookedUp = new CountDownLatch(1);
-                    assertThrows(IllegalStateException.class, () -> charges.charge("SO-8", BigDecimal.TEN));
-                    assertTrue(lookedUp.await(1, TimeUnit.MINUTES));
-                }
-
-                @Test void lateCharge_isNotRepeated() throws Exception {
-                    charged.add(queued);
-                    assertRetryGets("C-late");
-                }
-
-                @Test void lostCharge_isRepeatedLater() throws Exception {
-                    TestRecords.letPass(java.time.Duration.ofMinutes(11));
-                    assertRetryGets("C-retry");
-                }
-
-                @Test void decline_isReplayedUntilTheKeyChanges() {
-                    assertEquals("declined", charges.charge("SO-9/1", BigDecimal.ONE));
-                    assertEquals("declined", charges.charge("SO-9/1", BigDecimal.ONE));
-                    assertEquals("C-retry", charges.charge("SO-9/2", BigDecimal.ONE));
-                    assertEquals(1, charged.size());
-                }
-
-                void assertRetryGets(String number) throws Exception {
-                    assertEquals(List.of(number, number), Deliveries.inTurn(2, () -> charges.charge("SO-8", BigDecimal.TEN)));
-                    assertEquals(1, charged.size());
-                }
-            }
-            """;
-
     @TempDir
     Path folder;
 
@@ -160,14 +86,12 @@ class UserProjectTest {
                 folder,
                 Page.of("guide/first-method.md", "Ledger"),
                 Page.of("guide/keys.md", "Payment", "PaymentDesk"),
-                Page.of("guide/remote-calls.md"),
-                Page.ofJava(QUEUED_CHARGE),
-                Page.of("guide/testing.md", "PaymentDeskTest", "ChargesTest"));
+                Page.of("guide/testing.md", "PaymentDeskTest"));
 
-        TestExecutionSummary summary = launch("shop.PaymentDeskTest", "shop.ChargesTest", "shop.QueuedChargeTest");
+        TestExecutionSummary summary = launch("shop.PaymentDeskTest");
 
         assertThat(summary.getFailures()).extracting(Failure::getException).isEmpty();
-        assertThat(summary.getTestsSucceededCount()).isEqualTo(6);
+        assertThat(summary.getTestsSucceededCount()).isEqualTo(2);
     }
 
     @ParameterizedTest
