@@ -131,6 +131,7 @@ class LinksTest {
                 ROOT.resolve("idempotent-cdi"),
                 ROOT.resolve("idempotent-jaxrs-filter"),
                 ROOT.resolve("src-it/servers"),
+                ROOT.resolve("docs/examples/checkout"),
                 ROOT.resolve("docs/examples/shop"),
                 ROOT.resolve("docs/examples/webhooks"),
                 ROOT.resolve("docs/examples/jakarta-data"),
