@@ -64,13 +64,15 @@ public enum Refusal {
             "another call took the key over before this attempt could complete. Its transaction, if it had one, is rolled back;"
                     + " what it did outside of one stays. Retry with the same key; if it happens often, raise the"
                     + " lease or look for long pauses."),
-    /** The key was already used with another payload. */
+    /** The key was already used with another payload. That earlier call may have succeeded. */
     KEY_REUSED(
             422,
             0,
             Outcome.KEY_REUSED,
-            "This key belongs to a different request. Use a new key.",
-            "the key was already used with a different payload; use a new key for a different call."),
+            "This key belongs to a different request, which may have succeeded. Check its outcome before you send"
+                    + " this request with a new key.",
+            "the key was already used with a different payload, and that call may have succeeded; check its outcome"
+                    + " before you use a new key for a different call."),
     /** A part of the key is missing or blank. */
     KEY_MISSING(400, 0, "A part of the key is missing or blank. Nothing was done."),
     /**
