@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package migration;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import jakarta.ws.rs.ForbiddenException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+
+import io.idempotent.Idempotent;
+import io.idempotent.KeyType;
+import io.idempotent.Recovery;
+
+/** Places an order, and catches the failure of an optional step. */
+@Path("bonus")
+@RequestScoped
+@Produces("text/plain")
+public class BonusResource {
+    @Inject
+    Journal journal;
+
+    @Inject
+    Bonus bonus;
+
+    @Inject
+    AfterCommit afterCommit;
+
+    @POST
+    @Path("before")
+    public void before(@QueryParam("order") String order, @QueryParam("points") int points) {
+        journal.add(order, "placed");
+        try {
+            bonus.add(order, points);
+        } catch (IllegalArgumentException rejected) {
+            // The order is valid without a bonus.
+        }
+    }
+
+    @POST
+    @Path("harmed")
+    @Transactional
+    @Idempotent(name = "bonus-harmed", type = KeyType.OPTIONAL_HEADER)
+    public void harmed(@QueryParam("order") String order, @QueryParam("points") int points) {
+        before(order, points);
+    }
+
+    @POST
+    @Path("cured")
+    @Transactional
+    @Idempotent(name = "bonus-cured", type = KeyType.OPTIONAL_HEADER)
+    public void cured(@QueryParam("order") String order, @QueryParam("points") int points) {
+        journal.add(order, "placed");
+        afterCommit.run(() -> {
+            try {
+                bonus.addInNewTransaction(order, points);
+            } catch (IllegalArgumentException rejected) {
+                // The order is valid without a bonus.
+            }
+        });
+    }
+
+    /** This is no cure, because the new transaction cannot see the order. */
+    @POST
+    @Path("requires-new")
+    @Transactional
+    @Idempotent(name = "bonus-requires-new", type = KeyType.OPTIONAL_HEADER)
+    public void requiresNew(@QueryParam("order") String order, @QueryParam("points") int points) {
+        journal.add(order, "placed");
+        try {
+            bonus.addInNewTransaction(order, points);
+        } catch (IllegalArgumentException rejected) {
+            // The order is valid without a bonus.
+        }
+    }
+
+    /** This is no cure, because the write of a rejected bonus commits. */
+    @POST
+    @Path("dont-rollback")
+    @Transactional
+    @Idempotent(name = "bonus-dont-rollback", type = KeyType.OPTIONAL_HEADER)
+    public void dontRollback(@QueryParam("order") String order, @QueryParam("points") int points) {
+        journal.add(order, "placed");
+        try {
+            bonus.addWithoutRollback(order, points);
+        } catch (IllegalArgumentException rejected) {
+            // The order is valid without a bonus.
+        }
+    }
+
+    @POST
+    @Path("cured-then-failing")
+    @Transactional
+    @Idempotent(name = "bonus-cured-then-failing", type = KeyType.OPTIONAL_HEADER)
+    public void curedThenFailing(@QueryParam("order") String order, @QueryParam("points") int points) {
+        journal.add(order, "placed");
+        afterCommit.run(() -> bonus.addInNewTransaction(order, points));
+        throw new ForbiddenException();
+    }
+
+    @POST
+    @Path("without-transaction")
+    @Idempotent(name = "bonus-without-transaction", type = KeyType.OPTIONAL_HEADER, recovery = Recovery.RETRY)
+    public void withoutTransaction(@QueryParam("order") String order, @QueryParam("points") int points) {
+        before(order, points);
+    }
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package migration;
+
+import jakarta.annotation.Resource;
+import jakarta.enterprise.concurrent.ManagedExecutorService;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.event.Event;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+
+import io.idempotent.Idempotent;
+import io.idempotent.KeyType;
+import io.idempotent.Recovery;
+
+/** Places an order, and lets another thread charge it. */
+@Path("events")
+@RequestScoped
+@Produces("text/plain")
+public class EventResource {
+    @Inject
+    Journal journal;
+
+    @Inject
+    Billing billing;
+
+    @Inject
+    BillingEjb billingEjb;
+
+    @Inject
+    AfterCommit afterCommit;
+
+    @Inject
+    Event<Billing.Placed> events;
+
+    @Resource
+    ManagedExecutorService executor;
+
+    @POST
+    @Path("before")
+    public void before(@QueryParam("order") String order, @QueryParam("via") Via via) {
+        journal.add(order, "placed");
+        startBilling(order, via);
+        billing.letRunFirst(order, 50);
+    }
+
+    @POST
+    @Path("harmed")
+    @Transactional
+    @Idempotent(name = "events-harmed", type = KeyType.OPTIONAL_HEADER)
+    public void harmed(@QueryParam("order") String order, @QueryParam("via") Via via) {
+        before(order, via);
+    }
+
+    @POST
+    @Path("cured")
+    @Transactional
+    @Idempotent(name = "events-cured", type = KeyType.OPTIONAL_HEADER)
+    public void cured(@QueryParam("order") String order, @QueryParam("via") Via via) {
+        journal.add(order, "placed");
+        afterCommit.run(() -> startBilling(order, via));
+        billing.letRunFirst(order, 1);
+    }
+
+    @POST
+    @Path("without-transaction")
+    @Idempotent(name = "events-without-transaction", type = KeyType.OPTIONAL_HEADER, recovery = Recovery.RETRY)
+    public void withoutTransaction(@QueryParam("order") String order, @QueryParam("via") Via via) {
+        before(order, via);
+    }
+
+    public enum Via {
+        EVENT,
+        EXECUTOR,
+        EJB
+    }
+
+    private void startBilling(String order, Via via) {
+        switch (via) {
+            case EVENT -> events.fireAsync(new Billing.Placed(order));
+            case EXECUTOR -> executor.execute(() -> billing.charge(order));
+            case EJB -> billingEjb.charge(order);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package migration;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.persistence.PersistenceException;
+import jakarta.transaction.Transactional;
+import jakarta.ws.rs.ClientErrorException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Response;
+
+import io.idempotent.Idempotent;
+import io.idempotent.KeyType;
+
+/** Relies on a flush to report a conflict, and to return a new version. */
+@Path("flush")
+@RequestScoped
+@Produces("text/plain")
+public class FlushResource {
+    @Inject
+    Coupons coupons;
+
+    @PersistenceContext
+    EntityManager entities;
+
+    @POST
+    @Path("before")
+    public void before(@QueryParam("order") String order) {
+        try {
+            coupons.issue(order);
+        } catch (Exception conflict) {
+            throw new ClientErrorException(409, conflict);
+        }
+    }
+
+    @POST
+    @Path("harmed")
+    @Transactional
+    @Idempotent(name = "flush-harmed", type = KeyType.OPTIONAL_HEADER)
+    public void harmed(@QueryParam("order") String order) {
+        before(order);
+    }
+
+    @POST
+    @Path("cured")
+    @Transactional
+    @Idempotent(name = "flush-cured", type = KeyType.OPTIONAL_HEADER)
+    public void cured(@QueryParam("order") String order) {
+        try {
+            coupons.issue(order);
+            entities.flush();
+        } catch (PersistenceException conflict) {
+            throw new ClientErrorException(409, conflict);
+        }
+    }
+
+    @POST
+    @Path("returning")
+    @Transactional
+    @Idempotent(name = "flush-returning", type = KeyType.OPTIONAL_HEADER)
+    public Response returning(@QueryParam("order") String order) {
+        try {
+            coupons.issue(order);
+            entities.flush();
+        } catch (PersistenceException conflict) {
+            return Response.status(409).build();
+        }
+        return Response.noContent().build();
+    }
+
+    @POST
+    @Path("version-before")
+    public int versionBefore(@QueryParam("order") String order) {
+        return coupons.use(order).version;
+    }
+
+    @POST
+    @Path("version-harmed")
+    @Transactional
+    @Idempotent(name = "flush-version-harmed", type = KeyType.OPTIONAL_HEADER)
+    public int versionHarmed(@QueryParam("order") String order) {
+        return versionBefore(order);
+    }
+
+    @POST
+    @Path("version-cured")
+    @Transactional
+    @Idempotent(name = "flush-version-cured", type = KeyType.OPTIONAL_HEADER)
+    public int versionCured(@QueryParam("order") String order) {
+        Coupon coupon = coupons.use(order);
+        entities.flush();
+        return coupon.version;
+    }
+}

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package migration;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+import jakarta.transaction.Transactional;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+
+import io.idempotent.Idempotent;
+import io.idempotent.KeyType;
+
+/** Changes an entity only for the response. */
+@Path("mask")
+@RequestScoped
+@Produces("text/plain")
+public class MaskResource {
+    @Inject
+    Journal journal;
+
+    @PersistenceContext
+    EntityManager entities;
+
+    @POST
+    @Path("before")
+    public String before(@QueryParam("order") String order) {
+        Entry entry = journal.add(order, "placed");
+        entry.text = "***";
+        return entry.text;
+    }
+
+    @POST
+    @Path("harmed")
+    @Transactional
+    @Idempotent(name = "mask-harmed", type = KeyType.OPTIONAL_HEADER)
+    public String harmed(@QueryParam("order") String order) {
+        return before(order);
+    }
+
+    @POST
+    @Path("cured")
+    @Transactional
+    @Idempotent(name = "mask-cured", type = KeyType.OPTIONAL_HEADER)
+    public String cured(@QueryParam("order") String order) {
+        Entry entry = journal.add(order, "placed");
+        entities.flush();
+        entities.detach(entry);
+        entry.text = "***";
+        return entry.text;
+    }
+}
