@@ -55,13 +55,17 @@ class ExistingApplicationIT {
     }
 
     private Deployment withRedisson(String name, String webXml) {
+        return withRedisson(name, webXml, Members.class, READY);
+    }
+
+    private Deployment withRedisson(String name, String webXml, Class<?> resource, String readyPath) {
         // All of Redisson's dependencies are added, because any of them could change the server's providers.
         WebArchive war = war(
                 name,
                 Libraries.ofSample(".*"),
                 "idempotent.redis.address=" + redis.address(),
                 "idempotent.redis.timeout=5s");
-        return Deployment.of(name, war.addClasses(Members.class, Fees.class).setWebXML(new StringAsset(webXml)), READY);
+        return Deployment.of(name, war.addClasses(resource, Fees.class).setWebXML(new StringAsset(webXml)), readyPath);
     }
 
     @Test
@@ -76,8 +80,9 @@ class ExistingApplicationIT {
     void wildFly() {
         String webXml = Applications.webXmlOfTheGuide();
         Deployment wantsJackson = withRedisson("jackson", webXml.replace("false", "true"));
-        Deployment undecided =
-                withRedisson("undecided", webXml.replaceAll("(?s)<context-param>.*</context-param>", "<!-- $0 -->"));
+        Deployment undecided = withRedisson(
+                "undecided",
+                webXml.replaceAll("<!--.*-->", "").replaceAll("(?s)<context-param>.*</context-param>", "<!-- $0 -->"));
         try (WildFlyServer server = new WildFlyServer("WildFly existing", "wildfly", Jdk.from(17))) {
             startAndCompare(server, wantsJackson);
 
@@ -87,6 +92,30 @@ class ExistingApplicationIT {
                     .allMatch(
                             war -> new Http(server.address(war)).get("members").contains("passwordHash"));
             assertThat(server.log()).containsOnlyOnce("IDEMPOTENT-790");
+        }
+    }
+
+    @Test
+    void wildFly_applicationWithJackson_needsTheValueTrue() {
+        String webXml = Applications.webXmlOfTheGuide();
+        String ready = "api/users";
+        Deployment alone =
+                Deployment.of("alone", ShrinkWrap.create(WebArchive.class).addClass(JacksonUsers.class), ready);
+        Deployment right = withRedisson("right", webXml.replace(">false<", ">true<"), JacksonUsers.class, ready);
+        Deployment wrong = withRedisson("wrong", webXml, JacksonUsers.class, ready);
+        try (WildFlyServer server = new WildFlyServer("WildFly with Jackson", "wildfly", Jdk.from(17))) {
+            server.start(Map.of(), List.of(alone, right, wrong));
+
+            for (Deployment war : List.of(alone, right)) {
+                Http http = new Http(server.address(war));
+                assertThat(http.get("users")).isEqualTo("{\"name\":\"ann\",\"nickname\":null}");
+                assertThat(http.json("POST", "users", "{\"unknown\":1}").statusCode())
+                        .isEqualTo(400);
+                assertThat(http.json("POST", "users", "{").statusCode()).isEqualTo(400);
+            }
+            assertThat(new Http(server.address(wrong)).get("users"))
+                    .isEqualTo("{\"name\":\"ann\",\"passwordHash\":\"x1\"}");
+            assertThat(server.log()).doesNotContain("IDEMPOTENT-790");
         }
     }
 
