@@ -1,47 +1,40 @@
+import { AlreadySubmitted, fetchOnce, fetchToken } from "./fetch-once.js";
+
 const form = document.querySelector("form");
+const output = form.querySelector("output");
 const NOT_CONFIRMED = "Not confirmed yet. It is safe to click again.";
-const SPENT_TOKEN = ["key-reused", "answer-gone", "token-expired", "token-invalid"];
-let sending = false;
+const WARNING = "This form was already submitted. Check your orders before you click again.";
 let confirmedValues;
 
-async function order(values) {
-  // With a new token for the same values, a double click would order twice.
+async function order(values, isWarned) {
+  // The form keeps its values, so a later click would order them again.
   if (String(values) === confirmedValues) return "Already ordered. Reload the page to order the same again.";
 
-  // The first click fetches the token. It survives a reload, until the order is confirmed.
-  if (!sessionStorage[form.action]) {
-    const url = new URL("idempotent/token", form.action);
-    const issued = await fetch(url, { method: "POST", headers: { "X-Requested-With": "fetch" } });
-    if (!issued.ok) return `Not ordered (error ${issued.status}). Try again in a minute.`;
-    sessionStorage[form.action] = (await issued.json()).token;
-  }
-  const headers = { "Idempotency-Key": sessionStorage[form.action] };
-  const response = await fetch(form.action, { method: "POST", headers, body: values, redirect: "error" });
+  const response = await fetchOnce(form.action, { method: "POST", body: values }, {
+    newKey: () => fetchToken(new URL("idempotent/token", form.action)),
+    confirmNew: () => isWarned,
+  });
   const text = await response.text();
-
   if (response.ok) {
-    delete sessionStorage[form.action];
     confirmedValues = String(values);
     return response.headers.has("Idempotent-Replayed") ? `${text} (by your earlier click)` : text;
   }
   if (response.headers.has("Retry-After") || response.status >= 500) return NOT_CONFIRMED;
   const problem = response.headers.get("Content-Type")?.includes("json") ? JSON.parse(text) : {};
-  if (SPENT_TOKEN.includes(problem.code)) {
-    delete sessionStorage[form.action];
-    return "This form was already submitted. Check your orders before you click again.";
-  }
   return `Error ${response.status}: ${problem.detail ?? text}`;
 }
 
-// The second half of a double click must not skip that warning.
+function explain(error) {
+  if (error instanceof AlreadySubmitted) return WARNING;
+  return error.status ? `Not ordered (error ${error.status}). Try again in a minute.` : NOT_CONFIRMED;
+}
+
+// The second half of a double click must not skip the warning.
 form.querySelector("button").onclick = (event) => event.detail < 2;
 
 form.onsubmit = async (event) => {
   event.preventDefault();
-  if (sending) return;
-  sending = true;
-  const output = form.querySelector("output");
+  const isWarned = output.value === WARNING;
   output.value = "Sending";
-  output.value = await order(new URLSearchParams(new FormData(form))).catch(() => NOT_CONFIRMED);
-  sending = false;
+  output.value = await order(new URLSearchParams(new FormData(form)), isWarned).catch(explain);
 };

@@ -8,7 +8,7 @@ import jakarta.ws.rs.core.Response;
 import io.idempotent.jaxrs.Rejection;
 import io.idempotent.jaxrs.RejectionRenderer;
 
-/** Sends the library's rejections in this API's error format. {@code order.js} reads the code. */
+/** Sends the library's rejections in this API's error format. {@code fetch-once.js} reads the code. */
 @ApplicationScoped
 public class ApiErrors implements RejectionRenderer {
     public record ApiError(String code, String message) {}

@@ -24,7 +24,8 @@ public class Cors implements ContainerResponseFilter {
             var headers = response.getHeaders();
             headers.putSingle("Access-Control-Allow-Origin", SHOP);
             headers.putSingle("Access-Control-Allow-Methods", "GET, POST");
-            headers.putSingle("Access-Control-Allow-Headers", "Authorization, Content-Type, Idempotency-Key");
+            headers.putSingle(
+                    "Access-Control-Allow-Headers", "Authorization, Content-Type, Idempotency-Key, X-Requested-With");
             headers.putSingle("Access-Control-Expose-Headers", "Idempotent-Replayed, Location, Retry-After");
             headers.putSingle("Vary", "Origin");
         }

@@ -1,5 +1,6 @@
 <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
-  <!-- With Redisson, WildFly would write responses with Jackson, which ignores @JsonbTransient. -->
+  <!-- With Redisson, WildFly would write responses with Jackson, which ignores @JsonbTransient.
+       If your application already uses Jackson, set true, or fields with @JsonIgnore appear. -->
   <context-param>
     <param-name>resteasy.preferJacksonOverJsonB</param-name>
     <param-value>false</param-value>
@@ -10,8 +11,9 @@
   </error-page>
   <security-constraint>
     <web-resource-collection>
-      <web-resource-name>Quick order</web-resource-name>
+      <web-resource-name>Pages for customers</web-resource-name>
       <url-pattern>/quick-order.xhtml</url-pattern>
+      <url-pattern>/transfers.html</url-pattern>
     </web-resource-collection>
     <auth-constraint>
       <role-name>customer</role-name>

@@ -131,7 +131,7 @@ class ShopIT {
                 .header("Access-Control-Request-Method", "POST"));
 
         assertThat(response.headers().firstValue("Access-Control-Allow-Headers"))
-                .hasValue("Authorization, Content-Type, Idempotency-Key");
+                .hasValue("Authorization, Content-Type, Idempotency-Key, X-Requested-With");
     }
 
     @Test

@@ -93,7 +93,7 @@ class GuideIT extends WithBrowser {
             assertThatThrownBy(() -> redis.command("PING")).isInstanceOf(UncheckedIOException.class);
 
             browser.open(server.address().resolve("orders"), "document.querySelector('form')?.onsubmit");
-            browser.value("form.article.value = 'coffee'; form.amount.value = 5");
+            browser.value("window.form = document.forms[0]; form.article.value = 'coffee'; form.amount.value = 5");
             browser.value("form.querySelector('button').click(); form.querySelector('button').click()");
             browser.await("document.querySelector('output').value.startsWith('Ordered: coffee')");
         }
@@ -151,7 +151,10 @@ class GuideIT extends WithBrowser {
         WebArchive war = libraries
                 .addTo(ShrinkWrap.create(WebArchive.class))
                 .addAsResource(new StringAsset(settings), TestArchives.SETTINGS)
-                .addAsResource(new StringAsset(String.join("", blocks("html", pages))), "order.html");
+                .addAsResource(new StringAsset(String.join("", blocks("html", pages))), "order.html")
+                .addAsResource(
+                        new StringAsset(Page.source("docs/examples/shop/src/main/webapp/fetch-once.js")),
+                        "fetch-once.js");
         compile(blocks("java", pages)).forEach(type -> war.addAsResource(type.toFile(), "shop/" + type.getFileName()));
         return TestArchives.write(war, project.resolve("shop.war"));
     }

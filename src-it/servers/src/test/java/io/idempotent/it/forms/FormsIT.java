@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -57,11 +58,25 @@ class FormsIT {
         assertThat(shop.log().lines()).noneMatch(line -> line.contains("IDEMPOTENT-78"));
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void eachIntendedRequestOfAJsonPage_isOneRow(JsonSituation situation) {
+        shop.query("DELETE FROM booking RETURNING id");
+        try (JsonPage page = new JsonPage(browser, shop)) {
+            situation.steps.accept(page);
+            shop.awaitEndOfOrders();
+
+            assertThat(shop.query("SELECT id FROM booking")).hasSize(situation.rows);
+            assertThat(page.questions()).isEqualTo(situation.questions);
+        }
+    }
+
     @Test
     void recipe_listsExactlyTheExemptions() throws IOException {
         assertThat(Page.source("docs/how-to/form.md")
                         .lines()
-                        .filter(line -> line.startsWith("|"))
+                        .dropWhile(line -> !line.startsWith("|"))
+                        .takeWhile(line -> line.startsWith("|"))
                         .skip(2))
                 .containsExactlyElementsOf(Stream.of(Situation.values())
                         .filter(situation -> !situation.exempt.isEmpty())
@@ -82,11 +97,12 @@ class FormsIT {
     @Test
     void guide_hasTheShopsPageAndScript() throws IOException {
         String page = Files.readString(RunningShop.SOURCES.resolve("webapp/order.html"));
-        String script = Files.readString(RunningShop.SOURCES.resolve("webapp/order.js"));
+        String script =
+                Files.readString(RunningShop.SOURCES.resolve("webapp/order.js")).replace("./", "./orders/");
 
         assertThat(Page.of("guide/tokens.md").blocks("html"))
                 .singleElement()
                 .asString()
-                .endsWith(page.replace("api/", "").replace("<script src=\"order.js\">", "<script>\n" + script));
+                .endsWith(page.replace("api/", "").replace(" src=\"order.js\">", ">\n" + script));
     }
 }

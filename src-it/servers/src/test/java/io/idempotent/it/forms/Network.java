@@ -17,11 +17,17 @@ final class Network implements AutoCloseable {
     /** A page that fetches this path waits until {@link #secondClick} is counted down. */
     static final String BEFORE_SECOND_CLICK = "index.html?second-click";
 
+    private static final String SHOP = "https://shop.example";
+
     final CountDownLatch secondClick = new CountDownLatch(1);
     final AtomicInteger sentOrders = new AtomicInteger();
     final AtomicInteger respondedOrders = new AtomicInteger();
     volatile CountDownLatch responses = new CountDownLatch(0);
     volatile boolean losesResponses;
+    volatile boolean exposesHeaders = true;
+    /** The shop sees this origin as the one that its CORS filter trusts. */
+    volatile String trustedOrigin = SHOP;
+
     final FaultProxy proxy;
 
     Network(int serverPort) {
@@ -37,6 +43,12 @@ final class Network implements AutoCloseable {
         proxy.close();
     }
 
+    private static byte[] replace(byte[] bytes, String old, String replacement) {
+        return new String(bytes, StandardCharsets.ISO_8859_1)
+                .replace(old, replacement)
+                .getBytes(StandardCharsets.ISO_8859_1);
+    }
+
     private final class Connection implements FaultProxy.Link {
         private volatile boolean awaitsResponseToOrder;
 
@@ -50,7 +62,7 @@ final class Network implements AutoCloseable {
                 awaitsResponseToOrder = true;
                 sentOrders.incrementAndGet();
             }
-            return bytes;
+            return replace(bytes, "Origin: " + trustedOrigin, "Origin: " + SHOP);
         }
 
         @Override
@@ -64,7 +76,8 @@ final class Network implements AutoCloseable {
                     throw new FaultProxy.Reset();
                 }
             }
-            return bytes;
+            byte[] allowed = replace(bytes, "Origin: " + SHOP, "Origin: " + trustedOrigin);
+            return exposesHeaders ? allowed : replace(allowed, "Access-Control-Expose-Headers", "X-Removed");
         }
     }
 }

@@ -73,7 +73,7 @@ final class RunningShop implements AutoCloseable {
         WebArchive war = Libraries.ownAndRedisson()
                 .addTo(ShrinkWrap.create(WebArchive.class))
                 .merge(TestArchives.read(SOURCES.resolve("webapp")))
-                .addClass(ShopControls.class);
+                .addClasses(ShopControls.class, AnyResource.class);
         TestArchives.addClasses(war, SOURCES.resolve("resources"), ".*");
         return TestArchives.addClasses(war, classes, ".*");
     }

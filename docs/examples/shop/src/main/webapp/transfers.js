@@ -1,0 +1,25 @@
+import { AlreadySubmitted, fetchOnce } from "./fetch-once.js";
+
+async function pay(to, amount) {
+  const request = {
+    method: "POST",
+    headers: { "Content-Type": "application/json" },
+    body: JSON.stringify({ to, amount }),
+    signal: AbortSignal.timeout(60_000),
+  };
+  try {
+    const response = await fetchOnce("api/transfers", request, { action: `pay ${to}` });
+    if (!response.ok) return `Not confirmed (error ${response.status}).`;
+    return response.headers.has("Idempotent-Replayed") ? "Paid by your earlier click." : "Paid.";
+  } catch (error) {
+    return error instanceof AlreadySubmitted ? error.message : "Not confirmed yet. It is safe to click again.";
+  }
+}
+
+for (const row of document.querySelectorAll("li")) {
+  const output = row.querySelector("output");
+  row.querySelector("button").onclick = async () => {
+    output.value = "Sending";
+    output.value = await pay(row.id, row.querySelector("input").valueAsNumber);
+  };
+}

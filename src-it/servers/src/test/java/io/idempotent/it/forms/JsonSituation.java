@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.forms;
+
+import java.sql.Connection;
+import java.util.concurrent.CountDownLatch;
+
+import io.idempotent.testing.Eventually;
+import org.assertj.core.api.ThrowingConsumer;
+
+/** What happens on a page that calls {@code fetchOnce}, how many rows that must leave, and how often the user is asked. */
+enum JsonSituation {
+    DOUBLE_CLICK(1, 0, page -> page.click("bob", "bob").shows("bob", "Paid.")),
+    DOUBLE_CLICK_ON_A_FAST_SERVER(1, 0, page -> page.call("await post('api/any'), post('api/any')", "201", "201")),
+    DOUBLE_CLICK_WITH_TOKENS(1, 0, page -> page.call(order() + "," + order(), "200", "200")),
+    SAME_PAYMENT_LATER(2, 0, page -> page.pay("bob", "Paid.").letASecondPass().pay("bob", "Paid.")),
+    OTHER_PAYMENT_AT_ONCE(2, 0, page -> page.pay("bob", "Paid.").enter("bob", 6).pay("bob", "Paid.")),
+    TWO_LIST_ROWS(2, 0, page -> page.click("bob", "eve").shows("bob", "Paid.").shows("eve", "Paid.")),
+    OTHER_ROW_AFTER_A_LOST_RESPONSE(
+            2, 0, page -> page.payAndLoseResponse("bob").pay("eve", "Paid.").pay("bob", "earlier click")),
+    EQUAL_REQUESTS_OF_TWO_ACTIONS(
+            2,
+            0,
+            page -> page.call("post('api/any', {}, {action: 1}), post('api/any', {}, {action: 2})", "201", "201")),
+    TWO_ROWS_WITHOUT_ACTIONS(
+            2, 1, page -> page.agreeToANewRequest().call("post('api/any?row=1'), post('api/any?row=2')", "201", "201")),
+    EDIT_BEFORE_THE_RESPONSE(
+            1,
+            1,
+            page -> page.call(
+                    "...['a', 'b', 'a'].map((body) => post('api/any', {body}))",
+                    "201",
+                    "AlreadySubmitted",
+                    "AlreadySubmitted")),
+    RELOAD_AFTER_A_LOST_RESPONSE(
+            1, 0, page -> page.payAndLoseResponse("bob").reload().pay("bob", "earlier click")),
+    LOGIN_BETWEEN_TWO_TRIES(
+            1,
+            0,
+            page -> page.payAndLoseResponse("bob")
+                    .rejectWith(401)
+                    .pay("bob", "error 401")
+                    .logIn()
+                    .pay("bob", "earlier click")),
+    GUEST_LOGS_IN(
+            1,
+            1,
+            page -> page.logOut()
+                    .callAndLoseResponse("post('api/any')")
+                    .logIn()
+                    .call("post('api/any', {}, {user: 'ann'})", "AlreadySubmitted")),
+    /** The recipe warns of this second row. */
+    GUEST_LOGS_IN_WITHOUT_THE_OPTION_USER(
+            2, 0, page -> page.logOut().payAndLoseResponse("bob").logIn().pay("bob", "Paid.")),
+    RETRY_AT_ONCE_AFTER_401(
+            1,
+            0,
+            page -> page.call("await post('api/any', {headers: {'X-Reject': 401}}), post('api/any')", "401", "201")),
+    EDIT_AFTER_A_LOST_RESPONSE(
+            1,
+            2,
+            page -> page.payAndLoseResponse("bob")
+                    .enter("bob", 6)
+                    .click("bob", "bob")
+                    .shows("bob", "may have succeeded")
+                    .pay("bob", "may have succeeded")
+                    .enter("bob", 5)
+                    .pay("bob", "earlier click")),
+    INTENDED_PAYMENT_AFTER_A_LOST_RESPONSE(
+            2,
+            1,
+            page -> page.payAndLoseResponse("bob")
+                    .enter("bob", 6)
+                    .agreeToANewRequest()
+                    .pay("bob", "Paid.")),
+    EDITED_QUERY_AND_OWN_DIALOG(
+            1,
+            0,
+            page -> page.callAndLoseResponse("post('api/any?amount=5')")
+                    .call("post('api/any?amount=6', {}, {confirmNew: async () => false})", "AlreadySubmitted")),
+    EDIT_AFTER_A_REQUEST_THAT_NEVER_RAN(
+            1,
+            0,
+            page -> page.rejectWith(502)
+                    .pay("bob", "error 502")
+                    .logIn()
+                    .enter("bob", 6)
+                    .pay("bob", "Paid.")),
+    OTHER_CARD_AFTER_A_DECLINE(
+            2, 0, page -> page.call("await post('api/any?status=402'), post('api/any')", "402", "201")),
+    OTHER_CARD_AFTER_A_LOST_DECLINE(
+            2,
+            0,
+            page -> page.callAndLoseResponse("post('api/any?status=402')")
+                    .call("await post('api/any?status=402'), post('api/any')", "402 replayed", "201")),
+    STORED_SERVER_ERROR(1, 1, page -> {
+        String call = "post('api/any?status=500')";
+        page.call(call, "500").call(call, "AlreadySubmitted");
+    }),
+    REDIRECT(1, 0, page -> {
+        String call = "post('api/any?status=303')";
+        page.call(call, "TypeError").call(call, "TypeError");
+    }),
+    ANOTHER_ORIGIN(
+            2,
+            0,
+            page -> page.moveToAnotherOrigin()
+                    .payAndLoseResponse("bob")
+                    .pay("bob", "earlier click")
+                    .call(order(), "200")),
+    ANOTHER_ORIGIN_WITHOUT_EXPOSED_HEADERS(1, 0, page -> {
+        page.network.exposesHeaders = false;
+        page.moveToAnotherOrigin();
+        try (Connection stall = page.shop.stallOrders()) {
+            page.run("window.first = " + order() + "; null");
+            page.shop.awaitStalledOrder();
+            page.network.proxy.breakConnections();
+            // Chromium may send the request again by itself, so that even the first call gets 409.
+            page.run("first").call(order(), "409");
+        }
+        page.shop.awaitEndOfOrders();
+        page.run("(async () => { while ((window.last = await " + order() + ") === '409'); })()")
+                .call("last", "200");
+    }),
+    /** Neither byte is valid UTF-8, so the two files would be equal as text. */
+    FILES(
+            2,
+            0,
+            page -> page.call(
+                    "post('api/any', {body: upload(254)}), await post('api/any', {body: upload(254)}),"
+                            + "post('api/any', {body: upload(255)})",
+                    "201",
+                    "201",
+                    "201")),
+    FILE_AFTER_A_LOST_RESPONSE(1, 1, page -> {
+        String call = "post('api/any', {body: upload(1)})";
+        page.callAndLoseResponse(call)
+                .call("post('api/any', {body: upload(2)})", "AlreadySubmitted")
+                .call(call, "201 replayed");
+    }),
+    REQUEST_OBJECT(
+            1,
+            0,
+            page -> page.callAndLoseResponse("post(new Request('api/any', {method: 'POST', body: 'a'}))")
+                    .call("post(new URL('api/any', location), {body: 'a'})", "201 replayed")),
+    ABORT(1, 0, page -> {
+        page.network.responses = new CountDownLatch(1);
+        page.run("window.abort = new AbortController(); window.first = post('api/any', {signal: abort.signal}); null");
+        Eventually.holds(RunningShop.TIMEOUT, () -> page.network.respondedOrders.get() == 1);
+        page.run("abort.abort(); window.second = post('api/any'); null");
+        page.network.responses.countDown();
+        page.call("first, second", "AbortError", "201 replayed");
+    }),
+    NO_SESSION_STORAGE(
+            1,
+            0,
+            page -> page.reloadAfter("Object.defineProperty(window, 'sessionStorage', {get() { throw Error(); }})")
+                    .payAndLoseResponse("bob")
+                    .pay("bob", "earlier click")),
+    NO_FUNCTIONS_THAT_NEED_HTTPS(
+            1,
+            0,
+            page -> page.reloadAfter("delete Crypto.prototype.randomUUID; delete Crypto.prototype.subtle")
+                    .pay("bob", "Paid.")),
+    NO_CORS_MODE(0, 0, page -> page.call("post('api/any', {mode: 'no-cors'})", "TypeError")),
+    NO_KEY(0, 0, page -> page.call("post('api/any', {}, {newKey() {}})", "TypeError"));
+
+    final int rows;
+    final int questions;
+    final ThrowingConsumer<JsonPage> steps;
+
+    JsonSituation(int rows, int questions, ThrowingConsumer<JsonPage> steps) {
+        this.rows = rows;
+        this.questions = questions;
+        this.steps = steps;
+    }
+
+    /** Returns a call that places an order with a token. */
+    private static String order() {
+        return """
+                post("api/orders", {body: new URLSearchParams("article=tea&amount=5")},
+                    {newKey: () => fetchToken("api/idempotent/token")})""";
+    }
+}
