@@ -29,15 +29,21 @@
   </dependencyManagement>
 
   <dependencies>
-    <!-- For idempotent endpoints, use idempotent-jaxrs-filter instead. -->
+    <!-- Without idempotent endpoints, idempotent-cdi is enough. -->
     <dependency>
       <groupId>io.idempotent</groupId>
-      <artifactId>idempotent-cdi</artifactId>
+      <artifactId>idempotent-jaxrs-filter</artifactId>
       <version>1.5.0</version>
+    </dependency>
+    <!-- Only the outbox needs this. -->
+    <dependency>
+      <groupId>com.github.kagkarlsson</groupId>
+      <artifactId>db-scheduler</artifactId>
+      <version>16.7.1</version>
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-agroal</artifactId>
+      <artifactId>quarkus-hibernate-orm</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
@@ -45,19 +51,11 @@
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-jsonb</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.quarkus</groupId>
       <artifactId>quarkus-messaging-kafka</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-narayana-jta</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-rest</artifactId>
+      <artifactId>quarkus-rest-jsonb</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>

@@ -137,6 +137,7 @@ class LinksTest {
                 ROOT.resolve("docs/examples/jakarta-data"),
                 ROOT.resolve("docs/examples/mongodb"),
                 ROOT.resolve("docs/examples/quarkus-panache"),
+                ROOT.resolve("docs/examples/quarkus-rabbitmq"),
                 ROOT.resolve("docs/examples/quarkus-kafka"))) {
             try (Stream<Path> files = Files.walk(module.resolve("src"))) {
                 files.map(file -> file.getFileName().toString().replace(".java", ""))

@@ -15,12 +15,12 @@ import org.eclipse.microprofile.reactive.messaging.Channel;
 @ApplicationScoped
 public class DeadLetters {
     @Inject
-    @Channel("transfers-failed")
+    @Channel("bulk-failed")
     MutinyEmitter<ProducerRecord<String, String>> topic;
 
     /** Waits for the broker, so that the offset is not committed before the dead letter is stored. */
     void send(ConsumerRecord<String, String> record, Exception failure) {
-        var letter = new ProducerRecord<>("transfers-failed", null, record.key(), record.value(), record.headers());
+        var letter = new ProducerRecord<>("bulk-failed", null, record.key(), record.value(), record.headers());
         letter.headers().add("dead-letter-reason", failure.toString().getBytes(StandardCharsets.UTF_8));
         topic.sendAndAwait(letter);
     }

@@ -36,8 +36,11 @@ public class TransferConsumer {
     @Inject
     DeadLetters deadLetters;
 
+    @Inject
+    ConsumerShutdown shutdown;
+
     /** No record is to blame for these exceptions, so the whole poll is retried without a limit. */
-    @Incoming("transfers")
+    @Incoming("bulk")
     @Blocking
     @Retry(
             retryOn = {
@@ -61,7 +64,12 @@ public class TransferConsumer {
         }
         for (var result : results) {
             if (result.status() == Status.FAILED) {
-                deadLetters.send(result.value(), result.failure().orElseThrow());
+                Exception failure = result.failure().orElseThrow();
+                if (shutdown.hasBegun()) {
+                    // The record may be good, so leave the poll to the next node.
+                    throw failure;
+                }
+                deadLetters.send(result.value(), failure);
             }
         }
     }

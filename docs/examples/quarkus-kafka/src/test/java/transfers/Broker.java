@@ -22,7 +22,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Time;
 
-/** A real Kafka broker in this process, with two empty topics. */
+/** A real Kafka broker in this process, with the service's topics. */
 final class Broker implements AutoCloseable {
     private static final String SETTINGS = """
             process.roles=broker,controller
@@ -51,10 +51,11 @@ final class Broker implements AutoCloseable {
         server = new KafkaRaftServer(KafkaConfig.fromProps(properties), Time.SYSTEM);
         server.startup();
         try (Admin admin = Admin.create(client())) {
-            admin.createTopics(List.of(
-                            new NewTopic("transfers", 1, (short) 1), new NewTopic("transfers-failed", 1, (short) 1)))
-                    .all()
-                    .get();
+            for (String topic : List.of("transfers", "transfers-failed", "bulk", "bulk-failed", "orders")) {
+                admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1)))
+                        .all()
+                        .get();
+            }
         }
     }
 

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package transfers;
 
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -11,26 +12,33 @@ import org.h2.tools.Server;
 /** An H2 server in the process of the tests, which share it with the service. */
 final class DatabaseServer implements AutoCloseable {
     private final Connection connection;
-    private Server server;
+    private final Server server;
+    private final Relay relay;
 
-    DatabaseServer() throws SQLException {
+    DatabaseServer() throws IOException, SQLException {
         System.setProperty("h2.bindAddress", "127.0.0.1");
         connection = DriverManager.getConnection("jdbc:h2:mem:transfers");
         server = Server.createTcpServer("-tcpPort", "0").start();
+        relay = new Relay(server.getPort());
     }
 
     String url() {
-        return "jdbc:h2:tcp://127.0.0.1:" + server.getPort() + "/mem:transfers";
+        return "jdbc:h2:tcp://127.0.0.1:" + relay.port() + "/mem:transfers";
     }
 
-    /** Breaks the service's connections, and accepts no new ones. */
-    void stop() {
-        server.stop();
+    /** Breaks the service's connections, and accepts no new ones. Stopping H2 itself during a write leaks its locks. */
+    void stop() throws IOException {
+        relay.breakConnections();
     }
 
-    void restart() throws SQLException {
-        server = Server.createTcpServer("-tcpPort", String.valueOf(server.getPort()))
-                .start();
+    void restart() {
+        relay.repair();
+    }
+
+    /** Lets a {@link Gate} hold one kind of statement, such as INSERT, on a table. */
+    void allowGates(String statement, String table) throws SQLException {
+        execute("CREATE TRIGGER IF NOT EXISTS gate_%2$s BEFORE %1$s ON %2$s FOR EACH ROW CALL '%3$s'"
+                .formatted(statement, table, Gate.RowTrigger.class.getName()));
     }
 
     void execute(String sql) throws SQLException {
@@ -48,7 +56,8 @@ final class DatabaseServer implements AutoCloseable {
     }
 
     @Override
-    public void close() throws SQLException {
+    public void close() throws IOException, SQLException {
+        relay.close();
         connection.close();
         server.stop();
     }

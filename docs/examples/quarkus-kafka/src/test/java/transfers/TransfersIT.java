@@ -6,72 +6,118 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 class TransfersIT {
-    private static final Path LOG = Path.of("target/tests-service.log");
-    private static final TopicPartition TRANSFERS = new TopicPartition("transfers", 0);
-    private static final TopicPartition FAILED = new TopicPartition("transfers-failed", 0);
+    private static final HttpClient CLIENT =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private static DatabaseServer database;
     private static Broker broker;
-    private static KafkaConsumer<String, String> deadLetters;
-    private static Process service;
-    private static int port;
+    private static Topic transfers;
+    private static Topic transfersFailed;
+    private static Topic bulk;
+    private static Topic bulkFailed;
+    private static Topic orders;
+    private static Service service;
+    private static URI base;
 
     @BeforeAll
     static void start() throws Exception {
         Awaitility.setDefaultTimeout(Duration.ofMinutes(2));
         database = new DatabaseServer();
         broker = new Broker();
-        deadLetters = new KafkaConsumer<>(broker.client(), new StringDeserializer(), new StringDeserializer());
-        deadLetters.assign(List.of(FAILED));
-        deadLetters.seek(FAILED, 0);
-        send(transfer("T-0", "5"));
-        port = Broker.freePort();
-        var command = Service.command(broker, port).redirectErrorStream(true).redirectOutput(LOG.toFile());
-        command.environment().put("QUARKUS_DATASOURCE_JDBC_URL", database.url());
-        service = command.start();
-        await().until(() -> !service.isAlive() || Files.readString(LOG).contains("Listening on"));
-        assertThat(LOG).content().contains("Listening on");
-        awaitCommitted(1);
+        transfers = new Topic(broker, "transfers");
+        transfersFailed = new Topic(broker, "transfers-failed");
+        bulk = new Topic(broker, "bulk");
+        bulkFailed = new Topic(broker, "bulk-failed");
+        orders = new Topic(broker, "orders");
+        transfers.send(transfer("S-0", "5"));
+        bulk.send(transfer("T-0", "5"));
+
+        int port = Broker.freePort();
+        base = URI.create("http://127.0.0.1:" + port + "/");
+        service = new Service(broker, port);
+        service.settings.put("quarkus.datasource.jdbc.url", database.url());
+        // A backlog then takes several polls.
+        service.settings.put("mp.messaging.incoming.bulk.max.poll.records", 10);
+        // These three only shorten the wait after a crash.
+        service.settings.put("kafka.group.instance.id", "only-node");
+        service.settings.put("idempotent.lease", "5s");
+        service.settings.put("outbox.heartbeat", "PT1S");
+        service.start();
+        awaitConsumed();
+        database.allowGates("INSERT", "ledger");
+        database.allowGates("DELETE", "scheduled_tasks");
     }
 
     @AfterAll
     static void stop() throws Exception {
-        service.destroyForcibly().waitFor();
-        deadLetters.close();
+        service.kill();
         broker.close();
         database.close();
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void disruptedBacklogs_areBookedOnce_andOnlyBadRecordsAreDeadLetters(Disruption disruption) throws Exception {
+        String single = disruption + "-single-";
+        String batched = disruption + "-batched-";
+        Gate bookings = new Gate(single + 7, batched + 7);
+        transfers.send(backlog(single));
+        bulk.send(backlog(batched));
+        bookings.awaitReached();
+
+        disruption.interrupt(bookings, service, database);
+
+        awaitConsumed();
+        assertThat(List.of(transfersFailed.newValues(), bulkFailed.newValues())).containsOnly(List.of("no JSON"));
+        assertBacklogBookedOnce(single);
+        assertBacklogBookedOnce(batched);
+    }
+
     @Test
-    void transferFromBeforeTheStart_isBooked() throws Exception {
-        assertThat(rows("T-0")).isOne();
+    void channelThatIsNotListed_stillGetsTheConnectorsMessageClass() throws Exception {
+        transfersFailed.send("a dead letter");
+        assertThat(transfersFailed.newValues()).hasSize(1);
+
+        transfersFailed.awaitConsumedBy("alerts");
+        assertThat(service.log())
+                .contains("A dead letter waits in transfers-failed")
+                .doesNotContain("consumer-shutdown.channels names");
+    }
+
+    @Test
+    void transferFromBeforeTheStart_isBooked() {
+        assertThat(List.of("S-0", "T-0")).map(TransfersIT::rows).containsExactly(1, 1);
+    }
+
+    @Test
+    void badSingleRecords_areDeadLetters_andTheConsumerContinues() throws Exception {
+        String[] bad = {transfer("S-1", "6"), "no JSON", "{\"amount\": 5}", null, transfer("S-3", "1E20")};
+        transfers.send(transfer("S-1", "5"));
+        transfers.send(bad);
+        transfers.send(transfer("S-2", "5"));
+
+        awaitConsumed();
+        assertThat(transfersFailed.newValues()).containsExactly(bad);
+        assertThat(List.of("S-1", "S-2", "S-3")).map(TransfersIT::rows).containsExactly(1, 1, 0);
     }
 
     @Test
@@ -90,106 +136,143 @@ class TransfersIT {
             transfer("T-2", "7")
         };
 
-        awaitCommitted(send(poll));
-        assertThat(LOG).content().contains("{RAN=2, REPLAYED=1, FAILED=5}");
-        var letters = newDeadLetters();
+        bulk.send(poll);
+        awaitConsumed();
+        assertThat(service.log()).contains("{RAN=2, REPLAYED=1, FAILED=5}");
+        var letters = bulkFailed.newRecords();
         assertThat(letters).map(ConsumerRecord::value).containsExactly(reused, "no JSON", keyless, null, overflowing);
         assertThat(letters.get(0).headers().lastHeader("dead-letter-reason").value())
-                .asString(UTF_8)
+                .asString(StandardCharsets.UTF_8)
                 .contains("KeyReusedException");
         assertThat(List.of("T-1", "T-2", "T-3")).map(TransfersIT::rows).containsExactly(1, 1, 0);
 
         // The poll is redelivered, and then a failed transfer is corrected.
-        send(poll);
-        awaitCommitted(send(transfer("T-3", "9")));
-        assertThat(newDeadLetters()).hasSameSizeAs(letters);
+        bulk.send(poll);
+        bulk.send(transfer("T-3", "9"));
+        awaitConsumed();
+        assertThat(bulkFailed.newRecords()).hasSameSizeAs(letters);
         assertThat(List.of("T-1", "T-2", "T-3")).map(TransfersIT::rows).containsExactly(1, 1, 1);
     }
 
     @Test
     void transferInProgressElsewhere_isRetried() throws Exception {
-        awaitCommitted(send(transfer("T-4", "5")));
+        bulk.send(transfer("T-4", "5"));
+        awaitConsumed();
         // Now it looks as if another node were still booking it.
         database.execute("DELETE FROM ledger WHERE order_no = 'T-4'");
         database.execute(
                 "UPDATE idempotency_reservation SET state = 'P', result = NULL, lease_until = expires_at WHERE key_text = 'T-4'");
 
-        long end = send("no JSON", transfer("T-4", "5"), transfer("T-5", "5"));
-        await().until(() -> Files.readString(LOG).contains("IN_PROGRESS=1"));
+        bulk.send("no JSON", transfer("T-4", "5"), transfer("T-5", "5"));
+        service.awaitLog("{RAN=1, IN_PROGRESS=1, FAILED=1}");
         assertThat(List.of("T-4", "T-5")).map(TransfersIT::rows).containsExactly(0, 1);
 
         // That node fails.
         database.execute("DELETE FROM idempotency_reservation WHERE key_text = 'T-4'");
-        awaitCommitted(end);
+        awaitConsumed();
         assertThat(List.of("T-4", "T-5")).map(TransfersIT::rows).containsExactly(1, 1);
-        assertThat(newDeadLetters()).map(ConsumerRecord::value).containsExactly("no JSON");
+        assertThat(bulkFailed.newValues()).containsExactly("no JSON");
     }
 
     @Test
     void databaseOutage_sendsNoGoodRecordToTheDeadLetterTopic() throws Exception {
-        long end;
+        int retries = service.retries();
         database.stop();
         try {
-            end = send(transfer("T-7", "5"), "no JSON", transfer("T-8", "5"));
-            await().until(() -> Files.readString(LOG).split("The database is unavailable", -1).length > 2);
+            bulk.send(transfer("T-7", "5"), "no JSON", transfer("T-8", "5"));
+            await().until(() -> service.retries() > retries + 1);
         } finally {
             database.restart();
         }
 
-        awaitCommitted(end);
+        awaitConsumed();
         assertThat(List.of("T-7", "T-8")).map(TransfersIT::rows).containsExactly(1, 1);
-        assertThat(newDeadLetters()).map(ConsumerRecord::value).containsExactly("no JSON");
+        assertThat(bulkFailed.newValues()).containsExactly("no JSON");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"transfers, S-6", "bulk, T-6"})
+    void postedTransfer_reachesTheLedger(String topic, String number) throws Exception {
+        var get = HttpRequest.newBuilder(base.resolve("ledger/" + number)).build();
+
+        assertThat(post(topic, transfer(number, "5"))).isEqualTo(204);
+        await().until(() ->
+                CLIENT.send(get, HttpResponse.BodyHandlers.ofString()).body().equals("1\n"));
     }
 
     @Test
-    void postedTransfer_reachesTheLedger() throws Exception {
-        URI base = URI.create("http://127.0.0.1:" + port + "/");
-        var post = HttpRequest.newBuilder(base.resolve("transfers"))
-                .POST(HttpRequest.BodyPublishers.ofString(transfer("T-6", "5")));
-        var get = HttpRequest.newBuilder(base.resolve("ledger/T-6"));
-        var client =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-        var text = HttpResponse.BodyHandlers.ofString();
+    void outbox_publishesEachCommittedOrderOnce() throws Exception {
+        for (String number : List.of("O-1", "O-1", "O-2")) {
+            assertThat(post("orders", transfer(number, "5"))).isEqualTo(204);
+        }
+        // JPA writes the amount that is too large only after the message has been added.
+        assertThat(post("orders", transfer("O-3", "1E20"))).isEqualTo(500);
 
-        assertThat(client.send(post.build(), text).statusCode()).isEqualTo(204);
-        await().until(() -> client.send(get.build(), text).body().equals("1\n"));
+        awaitEmptyOutbox();
+        assertThat(orders.newValues()).containsExactlyInAnyOrder(placed("O-1"), placed("O-2"));
+        assertThat(List.of("O-1", "O-2", "O-3")).map(TransfersIT::rows).containsExactly(1, 1, 0);
+    }
+
+    @Test
+    void outbox_retriesARejectedMessage_andRepeatsItWithItsIdAfterACrash() throws Exception {
+        Gate deletion = new Gate("order-message");
+        orders.limitSize(1);
+        assertThat(post("orders", transfer("O-4", "5"))).isEqualTo(204);
+        await().until(() -> database.count("scheduled_tasks WHERE consecutive_failures > 0") == 1);
+        orders.limitSize(100_000);
+        deletion.awaitReached();
+
+        service.kill();
+        deletion.fail();
+        deletion.open();
+        service.start();
+
+        awaitEmptyOutbox();
+        var messages = orders.newRecords();
+        assertThat(messages).map(ConsumerRecord::value).containsExactly(placed("O-4"), placed("O-4"));
+        assertThat(messages.get(0).key()).isNotNull().isEqualTo(messages.get(1).key());
+        assertThat(rows("O-4")).isOne();
+    }
+
+    private static int post(String path, String json) throws Exception {
+        var request = HttpRequest.newBuilder(base.resolve(path))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(json));
+        return CLIENT.send(request.build(), HttpResponse.BodyHandlers.discarding())
+                .statusCode();
+    }
+
+    private static String placed(String number) {
+        return "{\"placed\":\"" + number + "\"}";
+    }
+
+    private static void awaitEmptyOutbox() {
+        await().until(() -> database.count("scheduled_tasks") == 0);
+    }
+
+    private static void awaitConsumed() {
+        transfers.awaitConsumedBy("ledger");
+        bulk.awaitConsumedBy("bulk-ledger");
+    }
+
+    /** Returns 50 transfers, each twice, and then a bad message. */
+    private static String[] backlog(String prefix) {
+        List<String> messages = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            messages.add(transfer(prefix + i / 2, "5"));
+        }
+        messages.add("no JSON");
+        return messages.toArray(String[]::new);
+    }
+
+    private static void assertBacklogBookedOnce(String prefix) throws SQLException {
+        for (int i = 0; i < 50; i++) {
+            assertThat(rows(prefix + i)).as(prefix + i).isOne();
+        }
     }
 
     private static String transfer(String number, String amount) {
         return "{\"number\": \"" + number + "\", \"amount\": " + amount + "}";
-    }
-
-    /** Sends the records as one batch, so that they arrive in one poll. Returns the offset after them. */
-    private static long send(String... values) throws Exception {
-        Map<String, Object> settings = Map.of("bootstrap.servers", broker.address, "linger.ms", 60_000);
-        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-            var sent = Arrays.stream(values)
-                    .map(value -> producer.send(new ProducerRecord<>(TRANSFERS.topic(), value)))
-                    .toList();
-            producer.flush();
-            return sent.get(values.length - 1).get().offset() + 1;
-        }
-    }
-
-    private static void awaitCommitted(long offset) {
-        try (Admin admin = Admin.create(broker.client())) {
-            await().until(() -> {
-                var committed = admin.listConsumerGroupOffsets("ledger")
-                        .partitionsToOffsetAndMetadata()
-                        .get()
-                        .get(TRANSFERS);
-                return committed != null && committed.offset() == offset;
-            });
-        }
-    }
-
-    private static List<ConsumerRecord<String, String>> newDeadLetters() {
-        List<ConsumerRecord<String, String>> letters = new ArrayList<>();
-        long end = deadLetters.endOffsets(List.of(FAILED)).get(FAILED);
-        while (deadLetters.position(FAILED) < end) {
-            deadLetters.poll(Duration.ofMillis(100)).forEach(letters::add);
-        }
-        return letters;
     }
 
     private static int rows(String number) throws SQLException {
