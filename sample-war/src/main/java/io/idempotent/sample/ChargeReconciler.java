@@ -9,7 +9,10 @@ import io.idempotent.spi.DoubtfulAttempt;
 import io.idempotent.spi.Reconciler;
 import io.idempotent.spi.Verdict;
 
-/** Settles charges that are in doubt. A real one looks them up in the bank's report. This bank sends one a day, so operators are often faster. */
+/**
+ * Settles charges that are in doubt. A real one looks them up in the bank's report, and books each one before it
+ * returns {@code happened}. This bank sends one report a day, so operators are often faster.
+ */
 @ApplicationScoped
 @Reconciles(ChargeReconciler.OPERATION)
 class ChargeReconciler implements Reconciler {

@@ -20,6 +20,9 @@ import io.idempotent.sample.ledger.Receipt;
 /**
  * Charges a customer's card. No rollback returns the money, so a charge whose response is lost stays in doubt until the
  * {@link ChargeReconciler} or an operator has found out what happened.
+ *
+ * <p>The client chooses the key, so a request with a new key charges again. To charge an order only once, even if the
+ * customer tries another card, take the key from the order as docs/examples/checkout does.
  */
 @Path("charges")
 @RequestScoped

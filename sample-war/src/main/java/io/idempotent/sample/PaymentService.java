@@ -11,7 +11,11 @@ import io.idempotent.Idempotent;
 import io.idempotent.sample.ledger.Book;
 import io.idempotent.sample.ledger.Receipt;
 
-/** Books each notification of a payment provider once. */
+/**
+ * Books each notification of a payment provider once. The notification's id is a safe key here only because the simulated
+ * provider reports each payment in exactly one notification, when it is paid. Most real providers send several. For
+ * those, use the payment's id and a retention of years, as docs/examples/checkout does.
+ */
 @ApplicationScoped
 public class PaymentService {
     @Inject

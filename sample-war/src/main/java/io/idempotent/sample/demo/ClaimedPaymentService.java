@@ -23,6 +23,7 @@ class ClaimedPaymentService {
     @Transactional
     @Idempotent(
             name = "claimed-payment-callback",
+            // PaymentService explains why this key is safe only with the simulated provider.
             key = {"#{channel}", "#{notification.notifyId}"},
             payload = {"#{notification.orderNo}", "#{notification.amount}", "#{notification.currency}"},
             durability = Durability.CLAIMED)
