@@ -50,6 +50,18 @@ need_mysql() {
   [[ -x $MYSQLD ]] || from_conda_forge mysql-server 8.4 MYSQLD
 }
 
+# The tests start a broker of their own, and do not use the package's service.
+need_rabbitmq() {
+  [[ -x /usr/lib/rabbitmq/bin/rabbitmq-server ]] || from_debian rabbitmq-server
+}
+
+# For the MongoDB example, whose tests find mongod through the variable, and mongos beside it.
+need_mongodb() {
+  [[ -z ${MONGOD:-} ]] || return 0
+  export MONGOD=$tools/mongodb/bin/mongod
+  [[ -x $MONGOD ]] || from_conda_forge mongodb 8 MONGOD
+}
+
 need_release_tools() {
   local program
   for program in git gpg gpg-agent openssl perl unzip zip; do

@@ -126,7 +126,7 @@ public record Operation(
                 Message.RETURNED_BUT_ROLLED_BACK,
                 "the method returned a success, but its transaction rolls back. Usually the method has caught the"
                         + " exception of a transactional callee, which had marked the transaction for rollback. Rethrow"
-                        + " that exception, or give the callee dontRollbackOn or REQUIRES_NEW. Other causes are a timeout"
+                        + " that exception, or run the callee after the commit. Other causes are a timeout"
                         + " and setRollbackOnly(); for a dry run, call markNotDone() instead. A request without its"
                         + " optional key still gets the success (docs/transactions.md#rollbacks-without-an-exception)."
                         + " This is logged once");
