@@ -344,18 +344,41 @@ public abstract class TransactionContract {
 
     @Test
     void twoClaims_onlyOneWins() throws Exception {
-        Digest digest = anyDigest();
-
-        assertOneWins(
-                () -> holdOf(steps.claim(digest)),
-                () -> commits(() -> steps.claim(digest) instanceof Acquisition.Acquired));
+        for (Digest digest : freeKeys()) {
+            assertOneWins(
+                    () -> holdOf(steps.claim(digest)),
+                    () -> commits(() -> steps.claim(digest) instanceof Acquisition.Acquired));
+        }
     }
 
     @Test
     void claimAndReservation_onlyOneWins() throws Exception {
-        Digest digest = anyDigest();
+        for (Digest digest : freeKeys()) {
+            assertOneWins(
+                    () -> holdOf(steps.claim(digest)), () -> steps.acquire(digest) instanceof Acquisition.Acquired);
+        }
+    }
 
-        assertOneWins(() -> holdOf(steps.claim(digest)), () -> steps.acquire(digest) instanceof Acquisition.Acquired);
+    /** A unique index protects only the absent record. The others show a write that relies on an unlocked read. */
+    private List<Digest> freeKeys() {
+        Digest expired = steps.succeeded().digest();
+        steps.end(expired);
+        return List.of(anyDigest(), steps.released().digest(), expired);
+    }
+
+    @Test
+    void takeoverAndLateCompletion_onlyOneWins() throws Exception {
+        Hold late = steps.running();
+        Hold lateApart = steps.running();
+        steps.end(late.digest());
+        steps.end(lateApart.digest());
+
+        assertOneWins(
+                () -> holdOf(steps.claim(late.digest())),
+                () -> commits(() -> store().complete(late, keep("late")) == Transition.APPLIED));
+        assertOneWins(
+                () -> holdOf(steps.claim(lateApart.digest())),
+                () -> store().completeApart(lateApart, keep("late")) == Transition.APPLIED);
     }
 
     /** Lets another thread compete between a transaction's write and its commit. The store may let either win. */

@@ -96,6 +96,7 @@ class WrongStoresTest {
                         "compares nothing",
                         "rejectedFingerprint_isAMismatchInEveryState",
                         args -> sql.inspect((Digest) args[0], any -> true)),
+                new Fault("complete", "locks nothing", "takeoverAndLateCompletion_onlyOneWins", doesNothing),
                 new Fault("complete", "throws", "complete_committed_isReplayed", fails),
                 new Fault("complete", "writes nothing", "complete_committed_isReplayed", doesNothing),
                 new Fault("complete", "commits at once", "complete_rolledBack_leavesTheReservation", completesApart),
