@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.console;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+
+import io.idempotent.internal.memory.MemoryStore;
+import io.idempotent.jaxrs.RecordsResource;
+import io.idempotent.jaxrs.fixtures.DoubtDesk;
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import io.idempotent.jaxrs.fixtures.TestLogin;
+import io.idempotent.spi.IdempotencyStore;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** With a custom store, the console shows the store's health, and explains why it has no lists. */
+@Tag("slow")
+@Tag("one-runtime")
+public class CustomStoreConsoleTest {
+
+    /** The test makes no idempotent call, so this store need only say that it is transactional. */
+    @ApplicationScoped
+    public static class OwnStore {
+        @Produces
+        @ApplicationScoped
+        IdempotencyStore store() {
+            MemoryStore memory = new MemoryStore(System::nanoTime);
+            InvocationHandler handler = (self, method, arguments) ->
+                    method.getName().equals("completesInTransaction") ? true : method.invoke(memory, arguments);
+            return (IdempotencyStore) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {IdempotencyStore.class}, handler);
+        }
+    }
+
+    @Test
+    void lists_respondWith409_andActivityWithTheHealth() throws Exception {
+        // Every server of these tests has the bean Charges, whose RECONCILE a custom store would reject.
+        Map<String, String> settings = Map.of(
+                "idempotent.store",
+                "custom",
+                "idempotent.http.operators-role",
+                "operator",
+                DoubtDesk.Charges.class.getName() + "/charge/Idempotent/recovery",
+                "RETRY");
+        try (RunningServer server = RunningServer.with(settings, RecordsResource.class, TestLogin.class)) {
+            for (String list : List.of("", "?state=running", "/jobs")) {
+                assertThat(get(server, list, 409))
+                        .contains("idempotent.store=custom")
+                        .doesNotContain("memory");
+            }
+            assertThat(get(server, "/activity", 200)).contains("{\"name\":\"custom\",\"state\":\"up\"}");
+        }
+    }
+
+    private static String get(RunningServer server, String path, int expectedStatus) throws Exception {
+        HttpResponse<byte[]> response =
+                server.send(server.request("idempotent/records" + path).header(TestLogin.HEADER, "olga operator"));
+        assertThat(response.statusCode()).isEqualTo(expectedStatus);
+        return new String(response.body(), StandardCharsets.UTF_8);
+    }
+}
