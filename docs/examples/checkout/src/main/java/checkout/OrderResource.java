@@ -36,8 +36,8 @@ public class OrderResource {
 
     @PUT
     @Consumes("application/x-www-form-urlencoded")
-    public void place(@PathParam("order") String order, MultivaluedMap<String, String> form) {
-        orders.place(id("order", order), amount(form.getFirst("cents")));
+    public void place(@PathParam("order") String order, @Nullable MultivaluedMap<String, String> form) {
+        orders.place(id("order", order), amount(field(form, "cents")));
     }
 
     @GET
@@ -49,8 +49,8 @@ public class OrderResource {
     @POST
     @Path("payment")
     @Consumes("application/x-www-form-urlencoded")
-    public Response pay(@PathParam("order") String order, MultivaluedMap<String, String> form) {
-        Charge charge = checkout.pay(id("order", order), id("card", form.getFirst("card")));
+    public Response pay(@PathParam("order") String order, @Nullable MultivaluedMap<String, String> form) {
+        Charge charge = checkout.pay(id("order", order), id("card", field(form, "card")));
         return respond(charge.status(), charge);
     }
 
@@ -58,8 +58,10 @@ public class OrderResource {
     @Path("refunds/{number}")
     @Consumes("application/x-www-form-urlencoded")
     public Response refund(
-            @PathParam("order") String order, @PathParam("number") String number, MultivaluedMap<String, String> form) {
-        Refund refund = checkout.refund(id("order", order), id("refund", number), amount(form.getFirst("cents")));
+            @PathParam("order") String order,
+            @PathParam("number") String number,
+            @Nullable MultivaluedMap<String, String> form) {
+        Refund refund = checkout.refund(id("order", order), id("refund", number), amount(field(form, "cents")));
         if (refund.status() == Status.DECLINED) {
             throw new RejectedException(
                     422, "The provider declined. Check what is left to refund, and use a new number.");
@@ -76,15 +78,21 @@ public class OrderResource {
         return Response.status(code).entity(body).build();
     }
 
-    private static String id(String name, @Nullable String value) {
-        if (value == null || !value.matches("[\\w-]{1,64}")) {
+    /** A missing field counts as empty. Some servers pass no form at all for a request without a body. */
+    private static String field(@Nullable MultivaluedMap<String, String> form, String name) {
+        String value = form == null ? null : form.getFirst(name);
+        return value == null ? "" : value;
+    }
+
+    private static String id(String name, String value) {
+        if (!value.matches("[\\w-]{1,64}")) {
             throw new RejectedException(400, "Send the " + name + " as 1 to 64 letters, digits, '-' or '_'.");
         }
         return value;
     }
 
-    private static long amount(@Nullable String cents) {
-        if (cents == null || !cents.matches("[1-9]\\d{0,11}")) {
+    private static long amount(String cents) {
+        if (!cents.matches("[1-9]\\d{0,11}")) {
             throw new RejectedException(400, "Send the cents as a positive whole number of up to 12 digits.");
         }
         return Long.parseLong(cents);
