@@ -115,7 +115,9 @@ class KafkaIT {
         broker.create(TOPIC);
         broker.create(FAILED);
 
-        settings.putAll(Page.of(PAGE).settings());
+        // The later blocks are for batches and for RabbitMQ.
+        String kafkaSettings = Page.of(PAGE).blocks("properties").get(0);
+        settings.putAll(Page.ofSettings(kafkaSettings).settings());
         assertThat(settings).containsKey(CHANNEL + "group.id");
         settings.put("kafka.bootstrap.servers", broker.address());
         settings.put(CHANNEL + "enabled", "true");
