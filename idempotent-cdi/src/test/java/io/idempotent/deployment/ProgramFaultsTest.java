@@ -346,7 +346,10 @@ class ProgramFaultsTest {
     void durableWithoutADatabase() {
         assertThat(Refusal.of(Map.of("idempotent.redis.address", "redis://localhost:1"), Durable.class))
                 .containsExactly(problem(
-                        113, "Durable#pay(String)", "a DURABLE operation needs a database; set idempotent.datasource"));
+                        113,
+                        "Durable#pay(String)",
+                        "a DURABLE operation needs a database; set idempotent.datasource, or idempotent.store=custom if"
+                                + " your store bean completes in transactions"));
     }
 
     @Test

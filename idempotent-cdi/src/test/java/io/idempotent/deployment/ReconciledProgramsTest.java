@@ -69,8 +69,8 @@ class ReconciledProgramsTest {
                 .containsExactly(problem(
                         120,
                         Forgetting.class,
-                        "recovery = RECONCILE needs a database, since Redis alone can lose calls that are in doubt; set"
-                                + " idempotent.datasource and remove 'durability', or choose another recovery"));
+                        "recovery = RECONCILE needs a database, since neither Redis nor a store bean retains calls in doubt;"
+                                + " set idempotent.datasource and remove 'durability', or choose another recovery"));
     }
 
     @Test
