@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Phaser;
 import java.util.function.BiConsumer;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -73,10 +72,8 @@ public class CountedCharges {
      */
     public static void assertEachRunsOnce(BiConsumer<Integer, String> charge) {
         String round = UUID.randomUUID().toString();
-        Phaser together = new Phaser(CALLERS);
         List<String> orders = Concurrently.call(CALLERS, caller -> {
             String order = round + "-" + caller / 2;
-            together.arriveAndAwaitAdvance();
             try {
                 charge.accept(caller, order);
             } catch (OperationInProgressException duplicate) {

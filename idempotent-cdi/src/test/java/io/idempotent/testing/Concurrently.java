@@ -4,6 +4,7 @@ package io.idempotent.testing;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Phaser;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -13,9 +14,15 @@ public final class Concurrently {
 
     /** Passes each number below the count to the call, on a thread of its own, and returns the results in that order. */
     public static <T> List<T> call(int count, IntFunction<T> call) {
+        // On a busy machine, a call could otherwise end before the next thread has started.
+        Phaser started = new Phaser(count);
+        IntFunction<T> together = number -> {
+            started.arriveAndAwaitAdvance();
+            return call.apply(number);
+        };
         List<CompletableFuture<T>> calls = IntStream.range(0, count)
                 .mapToObj(number ->
-                        CompletableFuture.supplyAsync(() -> call.apply(number), task -> new Thread(task).start()))
+                        CompletableFuture.supplyAsync(() -> together.apply(number), task -> new Thread(task).start()))
                 .toList();
         return calls.stream().map(CompletableFuture::join).toList();
     }

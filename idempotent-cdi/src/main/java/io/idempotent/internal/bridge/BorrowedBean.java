@@ -55,7 +55,6 @@ public final class BorrowedBean<T> implements AutoCloseable {
 
     /** Describes a lookup that belongs to no bean, like one through {@code CDI.current()}. */
     private record Lookup(Type type, Set<Annotation> qualifiers) implements InjectionPoint {
-
         @Override
         public Type getType() {
             return type;
