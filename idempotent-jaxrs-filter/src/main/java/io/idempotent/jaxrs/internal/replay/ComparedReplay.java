@@ -180,7 +180,7 @@ final class ComparedReplay implements ResponseHooks {
         Optional<Bytes> decoded =
                 WireCopy.decoded(body, response.getHeaders(), facts.pipeline().maxBody());
         boolean isEqual = response.getStatus() == sent.status()
-                && (body.equals(sent.body()) || JsonOrder.areEqualInAnyOrder(decoded.orElse(body), sent.body()))
+                && isSentBody(body, decoded)
                 && ResponseHeaders.reduceTo(
                         response.getHeaders(), sent, rebuilt().ownHeaders());
         if (!isEqual) {
@@ -197,6 +197,11 @@ final class ComparedReplay implements ResponseHooks {
         response.getHeaders().remove(HttpHeaders.CONTENT_ENCODING);
         response.getHeaders().remove(HttpHeaders.CONTENT_LENGTH);
         return sent.body();
+    }
+
+    /** Returns whether a body is the one that was sent, apart from its compression and the order within its JSON. */
+    private boolean isSentBody(Bytes body, Optional<Bytes> decoded) {
+        return body.equals(sent.body()) || JsonOrder.areEqualInAnyOrder(decoded.orElse(body), sent.body());
     }
 
     /**

@@ -37,21 +37,28 @@ final class CookieCheck {
         if (!response.getHeaders().containsKey(HttpHeaders.SET_COOKIE) || isChecked.getAndSet(true) || !isReplayed()) {
             return;
         }
-        List<String> names =
-                ResponseHeaders.texts(response.getHeaders()).getOrDefault(HttpHeaders.SET_COOKIE, List.of()).stream()
-                        // Log only the cookie's name. A Set-Cookie line without '=' has no name, and its value may be
-                        // secret, so nothing of it is logged.
-                        .map(line -> "'"
-                                + line.substring(0, Math.max(0, line.split(";", -1)[0].indexOf('=')))
-                                        .strip() + "'")
-                        .distinct()
-                        .toList();
+        List<String> lines =
+                ResponseHeaders.texts(response.getHeaders()).getOrDefault(HttpHeaders.SET_COOKIE, List.of());
+        List<String> names = lines.stream()
+                .map(line -> "'" + cookieName(line) + "'")
+                .distinct()
+                .toList();
         bridge.warn(
                 Message.COOKIE_NOT_REPLAYED,
                 resource.method(),
                 "a replay lacks the method's cookie " + String.join(", ", names)
                         + ", because cookies are not stored. A client that has lost the first response never gets it. Set the"
                         + " cookie in a response filter, which also runs for a replay, or return its value in the body");
+    }
+
+    /**
+     * Returns the only part of a {@code Set-Cookie} line that may be logged. A line without '=' has no name, and its
+     * value may be secret, so the result is empty.
+     */
+    private static String cookieName(String line) {
+        String nameAndValue = line.split(";", -1)[0];
+        int end = nameAndValue.indexOf('=');
+        return end < 0 ? "" : nameAndValue.substring(0, end).strip();
     }
 
     private boolean isReplayed() {

@@ -17,6 +17,7 @@ import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Found;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Rebuild;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Reply;
 import io.idempotent.spi.Beginning;
+import io.idempotent.spi.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,11 +73,10 @@ final class Duplicate {
     @Nullable
     Object replay() {
         Finding finding = withoutAlteredCopy(find());
-        Reply reply = policy.reply(
-                facts.endpoint()
-                        .rights()
-                        .allows(facts.request(), facts.pipeline().resource()),
-                finding.found());
+        boolean isAllowed = facts.endpoint()
+                .rights()
+                .allows(facts.request(), facts.pipeline().resource());
+        Reply reply = policy.reply(isAllowed, finding.found());
         if (reply == Reply.FORBIDDEN) {
             throw IdempotencyException.of(Refusal.NOT_ALLOWED, facts.operation().name());
         }
@@ -144,10 +144,12 @@ final class Duplicate {
                     facts.path().isOpaqueFor(outcome.value()) ? Found.OPAQUE_OUTCOME : Found.REPEATABLE_OUTCOME,
                     Optional.empty());
         }
-        return BoundResponse.read(stored.content().get())
-                .map(this::findIn)
-                .orElseGet(
-                        () -> findIn(StoredResponse.read(stored.content().get()).orElseThrow(this::gone)));
+        Bytes content = stored.content().get();
+        Optional<BoundResponse> bound = BoundResponse.read(content);
+        if (bound.isPresent()) {
+            return findIn(bound.get());
+        }
+        return findIn(StoredResponse.read(content).orElseThrow(this::gone));
     }
 
     private Finding findIn(StoredResponse response) {
@@ -190,12 +192,11 @@ final class Duplicate {
     private boolean hidesMore(BoundResponse bound) {
         Object result = outcome instanceof StoredOutcome.Result ? outcome.value() : null;
         String type = result == null ? bound.entityType() : facts.renderer().typeTag(result);
-        return !type.isEmpty()
-                && bound.sent()
-                        .or(bound::draft)
-                        .filter(response ->
-                                response.isJson() && facts.renderer().hidesMore(response.tagged(type)))
-                        .isPresent();
+        if (type.isEmpty()) {
+            return false;
+        }
+        Optional<StoredResponse> json = bound.sent().or(bound::draft).filter(StoredResponse::isJson);
+        return json.isPresent() && facts.renderer().hidesMore(json.get().tagged(type));
     }
 
     /**

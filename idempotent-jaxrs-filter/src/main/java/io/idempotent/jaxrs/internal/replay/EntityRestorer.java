@@ -10,9 +10,11 @@ import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -28,6 +30,7 @@ import jakarta.ws.rs.core.MultivaluedHashMap;
 import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.jaxrs.internal.provider.EntityGraph;
 import io.idempotent.spi.Attempts;
+import io.idempotent.spi.Bytes;
 import io.idempotent.spi.ResultCodec;
 import org.jspecify.annotations.Nullable;
 
@@ -122,18 +125,28 @@ final class EntityRestorer {
         stored.tag()
                 .filter(tag -> !tag.equals(tag(declared)) && !types.containsKey(tag))
                 .ifPresent(this::find);
-        return Stream.concat(Stream.of(declared), types.values().stream())
-                .filter(type -> stored.tag().map(tag(type)::equals).orElse(true))
-                .flatMap(type -> readAs(
-                        stored,
-                        type,
-                        runtime,
-                        read -> stored.tag().isPresent()
-                                || runtime.write(read, type, mediaType(stored), new MultivaluedHashMap<>())
-                                        .equals(Optional.of(stored.body())))
-                        .map(read -> new GenericEntity<>(read, type))
-                        .stream())
+        Stream<Type> candidates = Stream.concat(Stream.of(declared), types.values().stream());
+        return candidates
+                .filter(type -> fitsTag(type, stored))
+                .flatMap(type -> readEntity(stored, type, runtime).stream())
                 .findFirst();
+    }
+
+    /** Returns whether the response has the type's tag, or has no tag. */
+    private static boolean fitsTag(Type type, StoredResponse stored) {
+        return stored.tag().map(tag(type)::equals).orElse(true);
+    }
+
+    private static Optional<GenericEntity<Object>> readEntity(StoredResponse stored, Type type, EntityWriter runtime) {
+        // The type of a response without a tag is a guess, so the entity must serialize to the stored body again.
+        Predicate<Object> isWhole =
+                entity -> stored.tag().isPresent() || givesStoredBody(entity, type, stored, runtime);
+        return readAs(stored, type, runtime, isWhole).map(entity -> new GenericEntity<>(entity, type));
+    }
+
+    private static boolean givesStoredBody(Object entity, Type type, StoredResponse stored, EntityWriter runtime) {
+        Optional<Bytes> written = runtime.write(entity, type, mediaType(stored), new MultivaluedHashMap<>());
+        return written.equals(Optional.of(stored.body()));
     }
 
     /**
@@ -143,15 +156,14 @@ final class EntityRestorer {
      */
     private void find(String tag) {
         Class<?> owner = resource.method().getDeclaringClass();
-        Stream.concat(
-                        Stream.of(Map.class.getName(), Object.class.getName()),
-                        bridge.usedBy(owner, resource.method().getName()::equals).stream()
-                                .map(Attempts.Member::owner))
-                .distinct()
+        Set<String> names = new LinkedHashSet<>(List.of(Map.class.getName(), Object.class.getName()));
+        for (Attempts.Member used : bridge.usedBy(owner, resource.method().getName()::equals)) {
+            names.add(used.owner());
+        }
+        Stream<Type> candidates = names.stream()
                 .flatMap(name -> load(name, owner))
-                .flatMap(type -> Stream.<Type>of(type, new ListOf(type)))
-                .filter(type -> tag(type).equals(tag))
-                .forEach(type -> types.put(tag, type));
+                .flatMap(type -> Stream.<Type>of(type, new ListOf(type)));
+        candidates.filter(type -> tag(type).equals(tag)).forEach(type -> types.put(tag, type));
     }
 
     private static Stream<Class<?>> load(String name, Class<?> neighbour) {

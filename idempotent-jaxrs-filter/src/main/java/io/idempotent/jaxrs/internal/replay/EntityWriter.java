@@ -37,10 +37,12 @@ record EntityWriter(
 
     @SuppressWarnings("unchecked") // The writer is looked up by the entity's own class.
     Optional<MessageBodyWriter<Object>> find(Object entity, Type type, MediaType mediaType) {
-        return direct.isPresent()
-                ? direct.get().writer(entity.getClass(), type, resource.annotations(), mediaType)
-                : Optional.ofNullable(providers.getMessageBodyWriter(
-                        (Class<Object>) entity.getClass(), type, resource.annotations(), mediaType));
+        if (direct.isPresent()) {
+            return direct.get().writer(entity.getClass(), type, resource.annotations(), mediaType);
+        }
+        Class<Object> entityClass = (Class<Object>) entity.getClass();
+        return Optional.ofNullable(
+                providers.getMessageBodyWriter(entityClass, type, resource.annotations(), mediaType));
     }
 
     /** Returns whether the runtime has a writer for the entity, and that writer is not one of the application's. */

@@ -48,14 +48,17 @@ final class ReplayAccessCheck {
      * @return false if the request must be rejected with 403
      */
     boolean allows(ContainerRequestContext request, Resource resource) {
-        return resource.securedBy()
-                        .filter(ReplayAccessCheck::isDecided)
-                        .findFirst()
-                        .map(place -> isAllowed(place, request.getSecurityContext()))
-                        .orElse(true)
-                && authorizer
-                        .map(asked -> asked.mayReplay(request, resource.method()))
-                        .orElse(true);
+        boolean annotationsAllow = resource.securedBy()
+                .filter(ReplayAccessCheck::isDecided)
+                .findFirst()
+                .map(place -> isAllowed(place, request.getSecurityContext()))
+                .orElse(true);
+        if (!annotationsAllow) {
+            return false;
+        }
+        return authorizer
+                .map(asked -> asked.mayReplay(request, resource.method()))
+                .orElse(true);
     }
 
     private static boolean isDecided(AnnotatedElement place) {

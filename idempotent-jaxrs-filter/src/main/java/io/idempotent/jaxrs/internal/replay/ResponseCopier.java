@@ -217,10 +217,16 @@ final class ResponseCopier implements ResponseHooks {
         Consumer<Optional<StoredResponse>> written =
                 outer == null ? whole -> report(head.status(), Sent.of(whole)) : outer::written;
         BodyCopy copy = new BodyCopy(client, expected.maxBody());
-        copy.begin(body -> written.accept(body.filter(any -> context.getProperty(Quarkus.BYPASSED) == null)
-                .map(content -> head.with(type, entity, content)
-                        .with(ResponseHeaders.texts(ResponseHeaders.ofBody(before)))
-                        .with(ResponseHeaders.changed(before, context.getHeaders())))));
+        copy.begin(body -> {
+            if (body.isEmpty() || context.getProperty(Quarkus.BYPASSED) != null) {
+                written.accept(Optional.empty());
+                return;
+            }
+            StoredResponse withBody =
+                    head.with(type, entity, body.get()).with(ResponseHeaders.texts(ResponseHeaders.ofBody(before)));
+            Map<String, List<String>> changedHeaders = ResponseHeaders.changed(before, context.getHeaders());
+            written.accept(Optional.of(withBody.with(changedHeaders)));
+        });
         context.setOutputStream(copy);
         try {
             context.proceed();

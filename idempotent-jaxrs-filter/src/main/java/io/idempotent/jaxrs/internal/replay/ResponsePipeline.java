@@ -3,9 +3,11 @@
 package io.idempotent.jaxrs.internal.replay;
 
 import java.io.IOException;
+import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import jakarta.annotation.Priority;
 import jakarta.ws.rs.WebApplicationException;
@@ -196,11 +198,10 @@ public final class ResponsePipeline {
                 .filter(writer -> writer.has(Trait.OPAQUE))
                 .<Class<?>>map(ClassifiedProvider::type)
                 .toList();
-        return new MethodAnalysis(
-                resource.method(),
-                Resource.hierarchy(resource.type()).findFirst().orElseThrow(),
-                chain.filters().filter(filter -> filter.has(Trait.READS_STATE)).map(ClassifiedProvider::type),
-                writers.stream());
+        Class<?> resourceClass = Resource.hierarchy(resource.type()).findFirst().orElseThrow();
+        Stream<Class<?>> filtersWithState =
+                chain.filters().filter(filter -> filter.has(Trait.READS_STATE)).map(ClassifiedProvider::type);
+        return new MethodAnalysis(resource.method(), resourceClass, filtersWithState, writers.stream());
     }
 
     /**
@@ -231,18 +232,23 @@ public final class ResponsePipeline {
             ResponseStatus statuses,
             Optional<DirectWriters> direct) {
         List<MediaType> acceptable = request.getAcceptableMediaTypes();
+        Optional<ResultRenderer.Writing> writing = providers.map(known -> {
+            EntityWriter writer = new EntityWriter(known, direct, resource, views, maxBody());
+            Type declared = direct.map(DirectWriters::declaredType).orElseGet(operation::resultType);
+            return new ResultRenderer.Writing(
+                    writer, declared, endpoint(request).chain(), restorer);
+        });
+        boolean isEmptyCertain = !resource.isAsynchronous() || !Jersey.hasUncertainEmptyStatus(request);
         return new ResultRenderer(
-                entity -> resource.types(acceptable, entity).stream()
-                        .map(type -> direct.map(runtime -> runtime.label(type)).orElse(type))
-                        .toList(),
-                providers.map(known -> new ResultRenderer.Writing(
-                        new EntityWriter(known, direct, resource, views, maxBody()),
-                        direct.map(DirectWriters::declaredType).orElseGet(operation::resultType),
-                        endpoint(request).chain(),
-                        restorer)),
-                maxBody(),
-                statuses,
-                !resource.isAsynchronous() || !Jersey.hasUncertainEmptyStatus(request));
+                entity -> contentTypes(entity, acceptable, direct), writing, maxBody(), statuses, isEmptyCertain);
+    }
+
+    /** Returns the possible content types of an entity, as the runtime would label them. */
+    private List<MediaType> contentTypes(
+            StoredResponse.Entity entity, List<MediaType> acceptable, Optional<DirectWriters> direct) {
+        return resource.types(acceptable, entity).stream()
+                .map(type -> direct.map(runtime -> runtime.label(type)).orElse(type))
+                .toList();
     }
 
     /**

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.replay;
 
+import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 
+import io.idempotent.jaxrs.internal.platform.DirectWriters;
 import io.idempotent.jaxrs.internal.platform.Quarkus;
 import io.idempotent.jaxrs.internal.platform.Runtimes;
 import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
@@ -88,11 +90,12 @@ record ResultRenderer(
     }
 
     Optional<StoredResponse> rendered(@Nullable Object result) {
-        return result == null
-                ? Optional.of(head(204)).filter(empty -> isEmptyCertain)
-                : Quarkus.standardResponse(result) instanceof Response response
-                        ? render(response, source(result))
-                        : render(result);
+        if (result == null) {
+            return Optional.of(head(204)).filter(empty -> isEmptyCertain);
+        }
+        return Quarkus.standardResponse(result) instanceof Response response
+                ? render(response, source(result))
+                : render(result);
     }
 
     /**
@@ -100,13 +103,13 @@ record ResultRenderer(
      * method can replace the usual status and add headers.
      */
     private StoredResponse head(int usualStatus) {
-        return writing.map(Writing::writer)
-                .flatMap(writer -> writer.direct()
-                        .map(runtime ->
-                                runtime.head(usualStatus, writer.resource().method())))
-                .map(head -> StoredResponse.withoutBody(
-                        head.getStatus(), null, ResponseHeaders.storable(head.getStringHeaders())))
-                .orElseGet(() -> StoredResponse.withoutBody(usualStatus, null, List.of()));
+        Optional<DirectWriters> direct = writing.map(Writing::writer).flatMap(EntityWriter::direct);
+        if (direct.isEmpty()) {
+            return StoredResponse.withoutBody(usualStatus, null, List.of());
+        }
+        Method method = writing.orElseThrow().writer().resource().method();
+        Response head = direct.get().head(usualStatus, method);
+        return StoredResponse.withoutBody(head.getStatus(), null, ResponseHeaders.storable(head.getStringHeaders()));
     }
 
     @Override
@@ -178,18 +181,26 @@ record ResultRenderer(
         Optional<GenericEntity<Object>> copy = restored(typed);
         Optional<StoredResponse> shown =
                 copy.flatMap(entity -> rewritten(entity, typed)).filter(again -> !again.equals(typed));
+        if (shown.isEmpty()) {
+            return false;
+        }
+        Object original = copy.orElseThrow().getEntity();
         try {
-            return shown.flatMap(this::restored)
-                    .filter(rest -> isWrittenAs(rest, shown.get())
-                            && !EntityGraph.areEqual(
-                                    rest.getEntity(), copy.get().getEntity()))
-                    .flatMap(any -> restored(typed))
-                    .filter(second ->
-                            EntityGraph.areEqual(second.getEntity(), copy.get().getEntity()))
+            boolean losesData = restored(shown.get())
+                    .filter(rest -> isWrittenAs(rest, shown.get()))
+                    .filter(rest -> !EntityGraph.areEqual(rest.getEntity(), original))
                     .isPresent();
+            return losesData && isRestoredAs(original, typed);
         } catch (StackOverflowError cyclic) {
             return false;
         }
+    }
+
+    /** Returns whether another copy of the stored entity equals the first one. */
+    private boolean isRestoredAs(Object firstCopy, StoredResponse typed) {
+        return restored(typed)
+                .filter(second -> EntityGraph.areEqual(second.getEntity(), firstCopy))
+                .isPresent();
     }
 
     /**
@@ -199,15 +210,13 @@ record ResultRenderer(
      */
     boolean isWrittenByRuntime(Object result, List<MediaType> declared) {
         List<MediaType> possible = declared.isEmpty() ? List.of(MediaType.WILDCARD_TYPE) : declared;
-        return source(result)
-                .filter(source -> writing.isPresent()
-                        && Stream.concat(
-                                        possible.stream(),
-                                        types.apply(StoredResponse.Entity.of(source.entity())).stream())
-                                .allMatch(type -> writing.get()
-                                        .writer()
-                                        .isWrittenByRuntime(source.entity(), source.type(), type)))
-                .isPresent();
+        Source source = source(result).orElse(null);
+        if (source == null || writing.isEmpty()) {
+            return false;
+        }
+        EntityWriter writer = writing.get().writer();
+        return Stream.concat(possible.stream(), typesOf(source).stream())
+                .allMatch(type -> writer.isWrittenByRuntime(source.entity(), source.type(), type));
     }
 
     /**
@@ -217,11 +226,20 @@ record ResultRenderer(
      */
     Optional<String> digest(Object result) {
         return source(result)
-                .flatMap(source -> types.apply(StoredResponse.Entity.of(source.entity())).stream()
-                        .filter(type -> isWritable(source, type))
-                        .findFirst()
-                        .flatMap(type -> body(source, type, new MultivaluedHashMap<>())))
+                .flatMap(this::bodyInLikeliestType)
                 .map(body -> StoredResponse.digestOf(JsonOrder.sorted(body).toArray()));
+    }
+
+    private Optional<Bytes> bodyInLikeliestType(Source source) {
+        return firstWritable(source, typesOf(source)).flatMap(type -> body(source, type, new MultivaluedHashMap<>()));
+    }
+
+    private List<MediaType> typesOf(Source source) {
+        return types.apply(StoredResponse.Entity.of(source.entity()));
+    }
+
+    private Optional<MediaType> firstWritable(Source source, List<MediaType> candidates) {
+        return candidates.stream().filter(type -> isWritable(source, type)).findFirst();
     }
 
     private Optional<Source> source(Object result) {
@@ -265,13 +283,14 @@ record ResultRenderer(
             return Optional.empty();
         }
         StoredResponse.Entity entity = StoredResponse.Entity.of(source.entity());
-        MultivaluedMap<String, Object> headers = new MultivaluedHashMap<>();
-        Optional<StoredResponse> rendered = named.map(List::of).orElseGet(() -> types.apply(entity)).stream()
-                .filter(type -> isWritable(source, type))
-                .findFirst()
-                .flatMap(type -> body(source, type, headers)
-                        .map(body -> head.with(new StoredResponse.Type(type.toString(), named.isEmpty()), entity, body)
-                                .with(ResponseHeaders.texts(headers))));
+        List<MediaType> candidates = named.map(List::of).orElseGet(() -> types.apply(entity));
+        Optional<StoredResponse> rendered = firstWritable(source, candidates).flatMap(type -> {
+            MultivaluedMap<String, Object> headers = new MultivaluedHashMap<>();
+            Optional<Bytes> written = body(source, type, headers);
+            return written.map(
+                            body -> head.with(new StoredResponse.Type(type.toString(), named.isEmpty()), entity, body))
+                    .map(response -> response.with(ResponseHeaders.texts(headers)));
+        });
         if (!isFiltered || entity != StoredResponse.Entity.OBJECT) {
             return rendered;
         }
