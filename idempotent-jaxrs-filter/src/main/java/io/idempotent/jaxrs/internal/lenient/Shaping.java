@@ -68,9 +68,12 @@ record Shaping(boolean dependsOnMethod, List<ThreadLocal<?>> threadLocals, List<
         return used.isEmpty()
                 || WriterInterceptor.class.isAssignableFrom(layer)
                 || DynamicFeature.class.isAssignableFrom(layer)
-                || used.stream()
-                        .anyMatch(member -> member.name().contains("Entity")
-                                || member.owner().matches(".*(ObjectWriter|ThreadLocal).*")
-                                || member.descriptor().contains("ContainerResponseContext"));
+                || used.stream().anyMatch(Shaping::mayReachEntity);
+    }
+
+    private static boolean mayReachEntity(Attempts.Member member) {
+        return member.name().contains("Entity")
+                || member.owner().matches(".*(ObjectWriter|ThreadLocal).*")
+                || member.descriptor().contains("ContainerResponseContext");
     }
 }

@@ -106,11 +106,17 @@ final class SharedState {
     private void add(Class<?> type, Predicate<String> methods) {
         for (Attempts.Member member : code.usedBy(type, methods)) {
             if (members.add(member) && member.descriptor().startsWith("(")) {
-                beans(member.owner()).stream()
-                        .flatMap(bean -> implementation(bean).stream())
-                        .filter(target -> !target.getName().equals(member.owner()))
-                        .forEach(target -> add(target, member.name()::equals));
+                addImplementations(member);
             }
+        }
+    }
+
+    /** Follows a call through a bean's interface into the bean's class. */
+    private void addImplementations(Attempts.Member called) {
+        for (Bean<?> bean : beans(called.owner())) {
+            implementation(bean)
+                    .filter(target -> !target.getName().equals(called.owner()))
+                    .ifPresent(target -> add(target, called.name()::equals));
         }
     }
 
@@ -120,10 +126,12 @@ final class SharedState {
      */
     private static Optional<Class<?>> implementation(Bean<?> bean) {
         return Optional.<Class<?>>ofNullable(bean.getBeanClass())
-                .filter(type -> isOfApplication(type)
-                        && bean.getTypes().stream()
-                                .allMatch(each ->
-                                        !(each instanceof Class<?> declared) || declared.isAssignableFrom(type)));
+                .filter(type -> isOfApplication(type) && hasAllTypesOf(bean, type));
+    }
+
+    private static boolean hasAllTypesOf(Bean<?> bean, Class<?> type) {
+        return bean.getTypes().stream()
+                .allMatch(each -> !(each instanceof Class<?> declared) || declared.isAssignableFrom(type));
     }
 
     private List<Bean<?>> beans(String owner) {
@@ -173,14 +181,23 @@ final class SharedState {
                     .anyMatch(call ->
                             call.owner().equals(member.owner()) && !call.name().isEmpty());
         }
-        return field(state, user)
-                .map(local -> local.getGenericType().getTypeName().matches("[^<]*<" + IMMUTABLE + ">")
-                        && members.stream()
-                                .filter(call -> call.owner().endsWith("ThreadLocal")
-                                        || call.descriptor().matches("\\(.*ThreadLocal;.*"))
-                                .allMatch(call -> call.name().matches("get|")))
-                .orElseGet(() ->
-                        GETTER.matcher(member.name() + member.descriptor()).matches());
+        Optional<Field> threadLocal = field(state, user);
+        if (threadLocal.isEmpty()) {
+            return GETTER.matcher(member.name() + member.descriptor()).matches();
+        }
+        String declaredType = threadLocal.get().getGenericType().getTypeName();
+        boolean holdsImmutableValue = declaredType.matches("[^<]*<" + IMMUTABLE + ">");
+        return holdsImmutableValue && onlyReadsThreadLocals();
+    }
+
+    private boolean onlyReadsThreadLocals() {
+        return members.stream()
+                .filter(SharedState::usesThreadLocal)
+                .allMatch(call -> call.name().matches("get|"));
+    }
+
+    private static boolean usesThreadLocal(Attempts.Member call) {
+        return call.owner().endsWith("ThreadLocal") || call.descriptor().matches("\\(.*ThreadLocal;.*");
     }
 
     private Stream<String> state(Attempts.Member member) {
@@ -191,8 +208,12 @@ final class SharedState {
             return Stream.of("properties");
         }
         return beans(member.owner()).stream()
-                .filter(bean -> bean.getScope() == RequestScoped.class || hasThreadLocal(bean.getBeanClass()))
+                .filter(SharedState::holdsRequestState)
                 .map(bean -> implementation(bean).map(Class::getName).orElse(member.owner()));
+    }
+
+    private static boolean holdsRequestState(Bean<?> bean) {
+        return bean.getScope() == RequestScoped.class || hasThreadLocal(bean.getBeanClass());
     }
 
     private static boolean hasThreadLocal(Class<?> bean) {

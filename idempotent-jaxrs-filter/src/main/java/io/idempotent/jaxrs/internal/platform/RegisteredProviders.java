@@ -63,10 +63,7 @@ public record RegisteredProviders(List<Class<?>> filters, List<Class<?>> writers
         if (Jersey.owns(request) && get(request, "getConfiguration").orElse(null) instanceof Configuration global) {
             // A @NameBinding annotation on the Application class binds its providers to every resource method.
             Optional<List<Annotation>> bindings = get(global, "getApplication")
-                    .map(application -> Stream.concat(
-                                    annotations.stream(),
-                                    Runtimes.applicationClasses(application.getClass())
-                                            .flatMap(type -> Stream.of(type.getAnnotations())))
+                    .map(application -> Stream.concat(annotations.stream(), annotationsOf(application))
                             .toList());
             Stream<Class<?>> bound = classes(global)
                     .filter(type -> bindings.map(known -> isBound(type, known)).orElse(true));
@@ -76,13 +73,15 @@ public record RegisteredProviders(List<Class<?>> filters, List<Class<?>> writers
         List<Object> chains = Stream.of("getResponseFilters", "getWriterInterceptors")
                 .flatMap(getter -> resteasy.flatMap(invoker -> get(invoker, getter)).stream())
                 .toList();
-        return of(
-                chains.size() == 2
-                        ? chains.stream()
-                                .flatMap(chain -> Stream.of((Object[]) chain))
-                                .map(Object::getClass)
-                        : classes(method).filter(type -> isFilter(type) || DynamicFeature.class.isAssignableFrom(type)),
-                classes(method));
+        boolean hasBothChains = chains.size() == 2;
+        Stream<Class<?>> filters = hasBothChains
+                ? chains.stream().flatMap(chain -> Stream.of((Object[]) chain)).map(Object::getClass)
+                : classes(method).filter(type -> isFilter(type) || DynamicFeature.class.isAssignableFrom(type));
+        return of(filters, classes(method));
+    }
+
+    private static Stream<Annotation> annotationsOf(Object application) {
+        return Runtimes.applicationClasses(application.getClass()).flatMap(type -> Stream.of(type.getAnnotations()));
     }
 
     private static RegisteredProviders of(Stream<Class<?>> filters, Stream<Class<?>> all) {

@@ -39,11 +39,16 @@ public final class Resteasy {
         }
         Set<Bean<?>> beans = CDI.current().getBeanContainer().getBeans(reported);
         List<Class<?>> classes = beans.isEmpty()
-                ? CDI.current().select(Bridge.class).get().guardedClasses().stream()
-                        .filter(reported::isAssignableFrom)
-                        .toList()
+                ? guardedImplementations(reported)
                 : beans.stream().<Class<?>>map(Bean::getBeanClass).toList();
         return classes.size() == 1 ? classes.get(0) : reported;
+    }
+
+    private static List<Class<?>> guardedImplementations(Class<?> contract) {
+        Bridge bridge = CDI.current().select(Bridge.class).get();
+        return bridge.guardedClasses().stream()
+                .filter(contract::isAssignableFrom)
+                .toList();
     }
 
     /**

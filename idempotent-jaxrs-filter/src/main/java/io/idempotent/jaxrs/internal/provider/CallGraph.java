@@ -94,13 +94,16 @@ final class CallGraph {
             } else if (used.descriptor().startsWith("(")) {
                 call(owner.isAssignableFrom(start) ? start : owner, used);
             } else {
-                supertypes(owner)
-                        .flatMap(type -> Stream.of(type.getDeclaredFields()))
-                        .filter(field -> field.getName().equals(used.name()))
-                        .findFirst()
-                        .ifPresentOrElse(fields::add, () -> unknown.add(used));
+                fieldNamed(used.name(), owner).ifPresentOrElse(fields::add, () -> unknown.add(used));
             }
         }
+    }
+
+    private static Optional<Field> fieldNamed(String name, Class<?> owner) {
+        return supertypes(owner)
+                .flatMap(type -> Stream.of(type.getDeclaredFields()))
+                .filter(field -> field.getName().equals(name))
+                .findFirst();
     }
 
     /**
@@ -108,20 +111,18 @@ final class CallGraph {
      * serializer calls.
      */
     private static boolean isCallback(Class<?> type, Attempts.Member method) {
-        return method.name().matches("(get|is)[A-Z].*")
-                || methods(type)
-                        .anyMatch(inherited -> inherited.getName().equals(method.name())
-                                && Runtimes.isOfPlatform(
-                                        inherited.getDeclaringClass().getName()));
+        if (method.name().matches("(get|is)[A-Z].*")) {
+            return true;
+        }
+        return methods(type)
+                .filter(inherited -> inherited.getName().equals(method.name()))
+                .anyMatch(inherited ->
+                        Runtimes.isOfPlatform(inherited.getDeclaringClass().getName()));
     }
 
     private void call(Class<?> owner, Attempts.Member called) {
-        Optional<Method> target = methods(owner)
-                .filter(method -> method.getName().equals(called.name())
-                        && MethodType.methodType(method.getReturnType(), method.getParameterTypes())
-                                .descriptorString()
-                                .equals(called.descriptor()))
-                .findFirst();
+        Optional<Method> target =
+                methods(owner).filter(method -> hasSignature(method, called)).findFirst();
         if (target.isEmpty() || (target.get().getModifiers() & (Modifier.ABSTRACT | Modifier.NATIVE)) != 0) {
             if (!owner.isAnnotation()) {
                 unknown.add(called);
@@ -135,6 +136,14 @@ final class CallGraph {
                     method -> method.name().equals(called.name())
                             && (target.get().isBridge() || method.descriptor().equals(called.descriptor())));
         }
+    }
+
+    private static boolean hasSignature(Method method, Attempts.Member called) {
+        if (!method.getName().equals(called.name())) {
+            return false;
+        }
+        MethodType signature = MethodType.methodType(method.getReturnType(), method.getParameterTypes());
+        return signature.descriptorString().equals(called.descriptor());
     }
 
     private void enter(Class<?> owner, Predicate<Attempts.Member> methods) {
@@ -157,9 +166,8 @@ final class CallGraph {
 
     /** Returns the type itself, then its superclasses, then its interfaces. */
     static Stream<Class<?>> supertypes(Class<?> type) {
-        return Stream.concat(
-                Stream.of(type),
-                Stream.<Class<?>>concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
-                        .flatMap(CallGraph::supertypes));
+        Stream<Class<?>> direct =
+                Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
+        return Stream.concat(Stream.of(type), direct.flatMap(CallGraph::supertypes));
     }
 }

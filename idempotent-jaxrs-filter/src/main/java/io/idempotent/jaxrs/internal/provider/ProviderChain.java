@@ -5,6 +5,7 @@ package io.idempotent.jaxrs.internal.provider;
 import java.io.InputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +44,9 @@ public final class ProviderChain {
         this.filters = registered.filters().stream()
                 .flatMap(type -> classifier.classify(type, Role.FILTER, Set.of()))
                 .toList();
-        this.writers = Stream.concat(
-                        registered.writers().stream().flatMap(type -> classifier.classify(type, Role.WRITER, Set.of())),
-                        classifier.serializers(annotations.stream()))
+        Stream<ClassifiedProvider> registeredWriters =
+                registered.writers().stream().flatMap(type -> classifier.classify(type, Role.WRITER, Set.of()));
+        this.writers = Stream.concat(registeredWriters, classifier.serializers(annotations.stream()))
                 .toList();
     }
 
@@ -108,13 +109,10 @@ public final class ProviderChain {
      * @param types the media types that the entity can get; empty for any
      */
     public List<ClassifiedProvider> providersFor(Object entity, List<MediaType> types) {
-        return Stream.concat(
-                        filters(),
-                        writers()
-                                .filter(writer -> filters.isEmpty()
-                                        ? takes(writer.type(), entity, types)
-                                        : produces(writer.type(), types)))
-                .toList();
+        Stream<ClassifiedProvider> possibleWriters = filters.isEmpty()
+                ? writers().filter(writer -> takes(writer.type(), entity, types))
+                : writers().filter(writer -> produces(writer.type(), types));
+        return Stream.concat(filters(), possibleWriters).toList();
     }
 
     /**
@@ -124,15 +122,17 @@ public final class ProviderChain {
      */
     public List<ClassifiedProvider> codeIn(Object entity) {
         try {
-            return classesOf(entity)
-                    .flatMap(type -> Runtimes.isOfPlatform(type.getName())
-                            ? Stream.of(new ClassifiedProvider(
-                                    type, classifier.isDeclared(type), Set.of(), List.of(), Set.of()))
-                            : codeOf(type).filter(code -> code.type() != type || EntityGraph.hasBehaviour(type)))
-                    .toList();
+            return classesOf(entity).flatMap(this::codeThatSerializes).toList();
         } catch (RuntimeException | LinkageError unreadable) {
             return List.of(unreadable(entity));
         }
+    }
+
+    private Stream<ClassifiedProvider> codeThatSerializes(Class<?> type) {
+        if (Runtimes.isOfPlatform(type.getName())) {
+            return Stream.of(new ClassifiedProvider(type, classifier.isDeclared(type), Set.of(), List.of(), Set.of()));
+        }
+        return codeOf(type).filter(code -> code.type() != type || EntityGraph.hasBehaviour(type));
     }
 
     private static Stream<Class<?>> classesOf(Object entity) {
@@ -174,14 +174,22 @@ public final class ProviderChain {
         }
         Set<String> called =
                 all().flatMap(provider -> provider.called().stream()).collect(Collectors.toSet());
-        Stream<Annotation> annotations = Stream.<Stream<? extends AnnotatedElement>>of(
-                        CallGraph.supertypes(type), EntityGraph.fields(type), CallGraph.methods(type))
-                .flatMap(places -> places.flatMap(place -> Stream.of(place.getAnnotations())))
-                .flatMap(annotation -> Stream.concat(
-                        Stream.of(annotation),
-                        Stream.of(annotation.annotationType().getAnnotations())));
+        Stream<Annotation> annotations = annotationsIn(type).flatMap(ProviderChain::withMetaAnnotations);
         return Stream.concat(classifier.classify(type, Role.ENTITY, called), classifier.serializers(annotations))
                 .toList();
+    }
+
+    /** Returns the annotations of a class, of its supertypes, and of its fields and methods. */
+    private static Stream<Annotation> annotationsIn(Class<?> type) {
+        Stream<AnnotatedElement> places = Stream.<Stream<? extends AnnotatedElement>>of(
+                        CallGraph.supertypes(type), EntityGraph.fields(type), CallGraph.methods(type))
+                .flatMap(ofOneKind -> ofOneKind);
+        return places.flatMap(place -> Stream.of(place.getAnnotations()));
+    }
+
+    private static Stream<Annotation> withMetaAnnotations(Annotation annotation) {
+        return Stream.concat(
+                Stream.of(annotation), Stream.of(annotation.annotationType().getAnnotations()));
     }
 
     private static boolean takes(Class<?> writer, Object entity, List<MediaType> types) {
@@ -200,11 +208,13 @@ public final class ProviderChain {
 
     private static boolean produces(Class<?> writer, List<MediaType> types) {
         Produces produces = writer.getAnnotation(Produces.class);
-        return produces == null
-                || types.isEmpty()
-                || Stream.of(produces.value())
-                        .flatMap(value -> Stream.of(value.split(",")))
-                        .anyMatch(value -> types.stream().anyMatch(MediaType.valueOf(value.strip())::isCompatible));
+        if (produces == null || types.isEmpty()) {
+            return true;
+        }
+        return Stream.of(produces.value())
+                .flatMap(value -> Stream.of(value.split(",")))
+                .map(value -> MediaType.valueOf(value.strip()))
+                .anyMatch(produced -> types.stream().anyMatch(produced::isCompatible));
     }
 
     /**
@@ -212,9 +222,9 @@ public final class ProviderChain {
      * use.
      */
     public Stream<ThreadLocal<?>> threadLocals() {
-        return Stream.concat(all(), byEntity.values().stream().flatMap(List::stream))
-                .flatMap(provider -> provider.threadLocals().stream())
-                .map(field -> EntityGraph.read(field, field.getDeclaringClass()))
+        Stream<ClassifiedProvider> ofEntities = byEntity.values().stream().flatMap(List::stream);
+        Stream<Field> fields = Stream.concat(all(), ofEntities).flatMap(provider -> provider.threadLocals().stream());
+        return fields.map(field -> EntityGraph.read(field, field.getDeclaringClass()))
                 .filter(ThreadLocal.class::isInstance)
                 .<ThreadLocal<?>>map(ThreadLocal.class::cast);
     }

@@ -161,11 +161,17 @@ record ProviderCode(CallGraph code) {
      * initializer. The field is not read, because that would initialize its class early.
      */
     private boolean isImmutableCollection(Field field) {
-        return Modifier.isStatic(field.getModifiers())
-                && field.getGenericType().getTypeName().matches("java.util.(List|Set|Map)<((" + VALUE + ")(, )?)+>")
-                && code.initializer(field.getDeclaringClass()).stream()
-                        .allMatch(used -> used.owner().matches(STATELESS)
-                                || text(used).matches("java.util.(List|Set|Map)#(of.*|entry)"));
+        if (!Modifier.isStatic(field.getModifiers())) {
+            return false;
+        }
+        boolean holdsValues =
+                field.getGenericType().getTypeName().matches("java.util.(List|Set|Map)<((" + VALUE + ")(, )?)+>");
+        return holdsValues
+                && code.initializer(field.getDeclaringClass()).stream().allMatch(ProviderCode::createsNothingMutable);
+    }
+
+    private static boolean createsNothingMutable(Attempts.Member used) {
+        return used.owner().matches(STATELESS) || text(used).matches("java.util.(List|Set|Map)#(of.*|entry)");
     }
 
     private boolean calls(String pattern) {
