@@ -108,12 +108,10 @@ public final class ComparisonCheck {
      */
     private Stream<HeaderOrCookie> injected() {
         Set<Class<?>> seen = new HashSet<>();
-        return Stream.concat(
-                resource.declarations().flatMap(method -> inParameters(method, seen)),
-                Stream.concat(
-                                Stream.of(resource.type()),
-                                Arrays.stream(resource.method().getParameterTypes()))
-                        .flatMap(type -> inClass(type, seen)));
+        Stream<HeaderOrCookie> ofMethod = resource.declarations().flatMap(method -> inParameters(method, seen));
+        Stream<Class<?>> classes = Stream.concat(
+                Stream.of(resource.type()), Arrays.stream(resource.method().getParameterTypes()));
+        return Stream.concat(ofMethod, classes.flatMap(type -> inClass(type, seen)));
     }
 
     private static Stream<HeaderOrCookie> inClass(Class<?> start, Set<Class<?>> seen) {
@@ -122,16 +120,14 @@ public final class ComparisonCheck {
 
     private static Stream<HeaderOrCookie> inMembers(Class<?> type, Set<Class<?>> seen) {
         try {
-            return Stream.of(
-                            Arrays.stream(type.getDeclaredFields())
-                                    .flatMap(field -> at(field, field.getName(), field.getType(), seen)),
-                            Arrays.stream(type.getDeclaredMethods())
-                                    .filter(method -> method.getParameterCount() == 1)
-                                    .flatMap(setter ->
-                                            at(setter, property(setter), setter.getParameterTypes()[0], seen)),
-                            Arrays.stream(type.getDeclaredConstructors())
-                                    .flatMap(constructor -> inParameters(constructor, seen)))
-                    .flatMap(found -> found);
+            Stream<HeaderOrCookie> ofFields = Arrays.stream(type.getDeclaredFields())
+                    .flatMap(field -> at(field, field.getName(), field.getType(), seen));
+            Stream<HeaderOrCookie> ofSetters = Arrays.stream(type.getDeclaredMethods())
+                    .filter(method -> method.getParameterCount() == 1)
+                    .flatMap(setter -> at(setter, property(setter), setter.getParameterTypes()[0], seen));
+            Stream<HeaderOrCookie> ofConstructors = Arrays.stream(type.getDeclaredConstructors())
+                    .flatMap(constructor -> inParameters(constructor, seen));
+            return Stream.of(ofFields, ofSetters, ofConstructors).flatMap(found -> found);
         } catch (LinkageError memberOfAMissingClass) {
             // A field, method or constructor of the inspected class refers to a class that is missing. No runtime can
             // inject into such a class, so it receives no headers or cookies.

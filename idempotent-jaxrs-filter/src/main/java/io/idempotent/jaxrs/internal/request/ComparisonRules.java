@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.request;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.util.Arrays;
 import java.util.Collections;
@@ -48,11 +49,12 @@ public record ComparisonRules(SortedMap<HeaderOrCookie, Boolean> fields, Set<Str
     }
 
     private static Stream<RequestComparison> annotations(AnnotatedElement place, Set<Class<?>> seen) {
-        return Stream.concat(
-                Stream.ofNullable(place.getDeclaredAnnotation(RequestComparison.class)),
-                Arrays.stream(place.getDeclaredAnnotations())
-                        .filter(annotation -> seen.add(annotation.annotationType()))
-                        .flatMap(annotation -> annotations(annotation.annotationType(), seen)));
+        Stream<RequestComparison> own = Stream.ofNullable(place.getDeclaredAnnotation(RequestComparison.class));
+        Stream<RequestComparison> ofAnnotations = Arrays.stream(place.getDeclaredAnnotations())
+                .map(Annotation::annotationType)
+                .filter(seen::add)
+                .flatMap(type -> annotations(type, seen));
+        return Stream.concat(own, ofAnnotations);
     }
 
     static Stream<HeaderOrCookie> compared(RequestComparison annotation) {

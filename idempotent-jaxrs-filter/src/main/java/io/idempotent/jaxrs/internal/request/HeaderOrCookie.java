@@ -4,6 +4,7 @@ package io.idempotent.jaxrs.internal.request;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -44,11 +45,11 @@ public record HeaderOrCookie(String kind, String name) implements Comparable<Hea
      * are joined with commas, as a proxy would join them.
      */
     Optional<String> value(ContainerRequestContext request) {
-        return isHeader()
-                ? Optional.ofNullable(request.getHeaders().get(name))
-                        .filter(lines -> !lines.isEmpty())
-                        .map(lines -> String.join(", ", lines))
-                : Optional.ofNullable(request.getCookies().get(name)).map(Cookie::getValue);
+        if (!isHeader()) {
+            return Optional.ofNullable(request.getCookies().get(name)).map(Cookie::getValue);
+        }
+        List<String> lines = request.getHeaders().get(name);
+        return lines == null || lines.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", lines));
     }
 
     @Override

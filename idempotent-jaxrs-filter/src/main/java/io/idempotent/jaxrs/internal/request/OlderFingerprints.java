@@ -89,16 +89,15 @@ final class OlderFingerprints implements EarlierFingerprints {
         URI uri = request.getUriInfo().getRequestUri();
         MediaType type = request.getMediaType();
         MessageDigest digest = RequestFingerprint.sha256();
-        for (String part : List.of(
-                "idempotent/request/1",
-                operation.type() == KeyType.TOKEN ? operation.name() : "",
-                request.getMethod(),
-                Quarkus.encodedPath(request.getUriInfo()),
-                uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery(),
-                type == null
-                        ? ""
-                        : (type.getType() + "/" + type.getSubtype()).toLowerCase(Locale.ROOT)
-                                + new TreeMap<>(type.getParameters()))) {
+        String tokenOperation = operation.type() == KeyType.TOKEN ? operation.name() : "";
+        String path = Quarkus.encodedPath(request.getUriInfo());
+        String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
+        String contentType = type == null
+                ? ""
+                : (type.getType() + "/" + type.getSubtype()).toLowerCase(Locale.ROOT)
+                        + new TreeMap<>(type.getParameters());
+        for (String part :
+                List.of("idempotent/request/1", tokenOperation, request.getMethod(), path, query, contentType)) {
             byte[] bytes = part.getBytes(StandardCharsets.UTF_8);
             digest.update(
                     ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).flip());

@@ -6,13 +6,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Parameter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import jakarta.annotation.Priority;
@@ -166,10 +167,12 @@ public final class RequestBody {
      * also {@code @BeanParam} if a parameter bean may contain form fields.
      */
     private static Set<Class<?>> formArguments(Resource resource) {
-        boolean hasFormInBean = resource.declarations()
+        Stream<Class<?>> parameterBeans = resource.declarations()
                 .flatMap(declared -> Arrays.stream(declared.getParameters()))
                 .filter(parameter -> parameter.isAnnotationPresent(BeanParam.class))
-                .flatMap(parameter -> Resource.hierarchy(parameter.getType()))
+                .map(Parameter::getType);
+        boolean hasFormInBean = parameterBeans
+                .flatMap(Resource::hierarchy)
                 .flatMap(RequestBody::injectionPoints)
                 .anyMatch(point ->
                         point.isAnnotationPresent(FormParam.class) || point.isAnnotationPresent(BeanParam.class));
@@ -177,11 +180,12 @@ public final class RequestBody {
     }
 
     private static Stream<AnnotatedElement> injectionPoints(Class<?> type) {
-        return Stream.concat(
-                Stream.<AnnotatedElement[]>of(type.getDeclaredFields(), type.getDeclaredMethods())
-                        .flatMap(Arrays::stream),
-                Arrays.stream(type.getDeclaredConstructors())
-                        .flatMap(constructor -> Arrays.stream(constructor.getParameters())));
+        Stream<AnnotatedElement> members = Stream.<AnnotatedElement[]>of(
+                        type.getDeclaredFields(), type.getDeclaredMethods())
+                .flatMap(Arrays::stream);
+        Stream<Parameter> constructorParameters = Arrays.stream(type.getDeclaredConstructors())
+                .flatMap(constructor -> Arrays.stream(constructor.getParameters()));
+        return Stream.concat(members, constructorParameters);
     }
 
     /**
@@ -192,13 +196,21 @@ public final class RequestBody {
      * @param parts the annotations of the arguments that take a part of the body, such as {@code @FormParam}
      */
     private static boolean takesBody(Resource resource, Set<Class<?>> parts) {
-        return IntStream.range(0, resource.method().getParameterCount())
-                .mapToObj(index -> resource.declarations()
-                        .flatMap(declared -> Arrays.stream(declared.getParameterAnnotations()[index]))
-                        .<Class<?>>map(Annotation::annotationType)
-                        .toList())
-                .anyMatch(
-                        types -> types.stream().noneMatch(type -> type.getName().startsWith("jakarta.ws.rs."))
-                                || !Collections.disjoint(types, parts));
+        for (int index = 0; index < resource.method().getParameterCount(); index++) {
+            List<Class<?>> annotations = annotationsOfParameter(resource, index);
+            boolean isEntity =
+                    annotations.stream().noneMatch(type -> type.getName().startsWith("jakarta.ws.rs."));
+            if (isEntity || !Collections.disjoint(annotations, parts)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static List<Class<?>> annotationsOfParameter(Resource resource, int index) {
+        return resource.declarations()
+                .flatMap(declared -> Arrays.stream(declared.getParameterAnnotations()[index]))
+                .<Class<?>>map(Annotation::annotationType)
+                .toList();
     }
 }
