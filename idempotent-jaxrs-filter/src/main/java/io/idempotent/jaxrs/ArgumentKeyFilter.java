@@ -51,10 +51,11 @@ final class ArgumentKeyFilter implements ContainerRequestFilter {
         if (known == null) {
             Resource resource = pipeline.resource();
             Bridge bridge = CDI.current().select(Bridge.class).get();
-            known = new Beans(
-                    bridge.findStoringResults(resource.method(), resource.type()),
-                    resource.mayReturnResponse() ? bridge.find(resource.method(), resource.type()) : Optional.empty(),
-                    CDI.current().select(CurrentRequest.class).get());
+            Optional<KeyedOperation> storingResults = bridge.findStoringResults(resource.method(), resource.type());
+            Optional<KeyedOperation> returningResponse =
+                    resource.mayReturnResponse() ? bridge.find(resource.method(), resource.type()) : Optional.empty();
+            CurrentRequest request = CDI.current().select(CurrentRequest.class).get();
+            known = new Beans(storingResults, returningResponse, request);
             beans = known;
         }
         return known;

@@ -3,6 +3,7 @@
 package io.idempotent.jaxrs;
 
 import java.util.Optional;
+import java.util.OptionalInt;
 
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ContextNotActiveException;
@@ -74,12 +75,14 @@ public class IdempotencyExceptionMapper implements ExceptionMapper<IdempotencyEx
      * has then failed, and must not be acknowledged.
      */
     private static Optional<Response> acknowledged(IdempotencyException exception) {
-        return exception instanceof InDoubtException inDoubt
-                        && inDoubt.acknowledgedStatus().isPresent()
-                        && !isInsideOfAnAttempt()
-                ? Optional.of(
-                        Response.status(inDoubt.acknowledgedStatus().getAsInt()).build())
-                : Optional.empty();
+        if (!(exception instanceof InDoubtException inDoubt)) {
+            return Optional.empty();
+        }
+        OptionalInt status = inDoubt.acknowledgedStatus();
+        if (status.isEmpty() || isInsideOfAnAttempt()) {
+            return Optional.empty();
+        }
+        return Optional.of(Response.status(status.getAsInt()).build());
     }
 
     /**

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 import jakarta.enterprise.inject.spi.CDI;
 
@@ -29,8 +28,10 @@ import org.eclipse.microprofile.openapi.models.Components;
 import org.eclipse.microprofile.openapi.models.OpenAPI;
 import org.eclipse.microprofile.openapi.models.Operation;
 import org.eclipse.microprofile.openapi.models.PathItem;
+import org.eclipse.microprofile.openapi.models.media.Content;
 import org.eclipse.microprofile.openapi.models.media.Schema;
 import org.eclipse.microprofile.openapi.models.parameters.Parameter;
+import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,12 +146,14 @@ public class OpenApiFilter implements OASFilter {
 
     private static Parameter resolved(OpenAPI document, Parameter parameter) {
         String reference = parameter.getRef();
-        return reference == null
-                ? parameter
-                : Optional.ofNullable(document.getComponents())
-                        .map(Components::getParameters)
-                        .map(shared -> shared.get(reference.substring(reference.lastIndexOf('/') + 1)))
-                        .orElse(parameter);
+        if (reference == null) {
+            return parameter;
+        }
+        String name = reference.substring(reference.lastIndexOf('/') + 1);
+        return Optional.ofNullable(document.getComponents())
+                .map(Components::getParameters)
+                .map(shared -> shared.get(name))
+                .orElse(parameter);
     }
 
     private static void addResponses(Operation operation, KeyType type) {
@@ -159,17 +162,15 @@ public class OpenApiFilter implements OASFilter {
         }
         errorResponses(type).forEach((status, text) -> {
             if (!operation.getResponses().hasAPIResponse(status)) {
-                operation
-                        .getResponses()
-                        .addAPIResponse(
-                                status,
-                                OASFactory.createAPIResponse()
-                                        .description(text)
-                                        .content(OASFactory.createContent()
-                                                .addMediaType(
-                                                        "application/problem+json", OASFactory.createMediaType())));
+                operation.getResponses().addAPIResponse(status, problemResponse(text));
             }
         });
+    }
+
+    private static APIResponse problemResponse(String description) {
+        Content content =
+                OASFactory.createContent().addMediaType("application/problem+json", OASFactory.createMediaType());
+        return OASFactory.createAPIResponse().description(description).content(content);
     }
 
     private static Parameter key(KeyType type, String header) {
@@ -207,12 +208,15 @@ public class OpenApiFilter implements OASFilter {
      * out.
      */
     private static Map<String, String> errorResponses(KeyType type) {
-        return Arrays.stream(Refusal.values())
-                .filter(refusal -> refusal.status() != 500 && !OF_MINTING.contains(refusal))
-                .filter(refusal -> type == KeyType.TOKEN || !OF_TOKENS.contains(refusal))
-                .collect(Collectors.groupingBy(
-                        refusal -> String.valueOf(refusal.status()),
-                        TreeMap::new,
-                        Collectors.mapping(Refusal::detail, Collectors.joining(" "))));
+        Map<String, String> detailsByStatus = new TreeMap<>();
+        for (Refusal refusal : Refusal.values()) {
+            boolean isOfEndpoint = refusal.status() != 500 && !OF_MINTING.contains(refusal);
+            boolean fitsKeyType = type == KeyType.TOKEN || !OF_TOKENS.contains(refusal);
+            if (isOfEndpoint && fitsKeyType) {
+                detailsByStatus.merge(
+                        String.valueOf(refusal.status()), refusal.detail(), (first, next) -> first + " " + next);
+            }
+        }
+        return detailsByStatus;
     }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.spi.CDI;
+import jakarta.json.JsonObject;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
@@ -63,15 +64,15 @@ public class TokenResource {
         String caller = CDI.current().select(Bridge.class).get().sender(named.orElse(NAME), authenticated);
         Tokens tokens = CDI.current().select(Tokens.class).get();
         String token = tokens.mint(caller, named);
+        JsonObject body = ProblemDocument.JSON
+                .createObjectBuilder()
+                .add("token", token)
+                .add("expiresIn", tokens.lifetime().toSeconds())
+                .build();
         return Response.status(Response.Status.CREATED)
                 .type(MediaType.APPLICATION_JSON)
                 .header(HttpHeaders.CACHE_CONTROL, "no-store")
-                .entity(ProblemDocument.JSON
-                        .createObjectBuilder()
-                        .add("token", token)
-                        .add("expiresIn", tokens.lifetime().toSeconds())
-                        .build()
-                        .toString())
+                .entity(body.toString())
                 .build();
     }
 }

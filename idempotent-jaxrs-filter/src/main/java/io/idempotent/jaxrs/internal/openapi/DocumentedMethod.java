@@ -30,11 +30,13 @@ public record DocumentedMethod(String verb, String template, KeyType type, Optio
      * without {@code @Path}, because the path of such a sub-resource is unknown.
      */
     public static List<DocumentedMethod> of(Class<?> resourceClass) {
-        return first(Resource.hierarchy(resourceClass), DocumentedMethod::path)
-                .map(path -> Arrays.stream(resourceClass.getMethods())
-                        .flatMap(method -> of(method, resourceClass, path).stream())
-                        .toList())
-                .orElse(List.of());
+        Optional<String> path = first(Resource.hierarchy(resourceClass), DocumentedMethod::path);
+        if (path.isEmpty()) {
+            return List.of();
+        }
+        return Arrays.stream(resourceClass.getMethods())
+                .flatMap(method -> of(method, resourceClass, path.get()).stream())
+                .toList();
     }
 
     private static Optional<DocumentedMethod> of(Method method, Class<?> resourceClass, String path) {

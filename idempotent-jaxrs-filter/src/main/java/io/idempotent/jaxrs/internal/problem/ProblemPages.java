@@ -38,10 +38,13 @@ public class ProblemPages implements ContainerRequestFilter {
     private static Optional<Response> page(String id) {
         return Arrays.stream(Refusal.values())
                 .filter(refusal -> refusal.id().equals(id))
-                .map(refusal -> Response.ok(ProblemDocument.title(refusal) + "\n\nHTTP status " + refusal.status()
-                                + ". " + refusal.detail() + "\n")
-                        .type("text/plain;charset=UTF-8")
-                        .build())
-                .findFirst();
+                .findFirst()
+                .map(ProblemPages::explanation);
+    }
+
+    private static Response explanation(Refusal refusal) {
+        String text =
+                ProblemDocument.title(refusal) + "\n\nHTTP status " + refusal.status() + ". " + refusal.detail() + "\n";
+        return Response.ok(text).type("text/plain;charset=UTF-8").build();
     }
 }

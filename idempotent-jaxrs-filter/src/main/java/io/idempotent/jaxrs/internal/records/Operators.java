@@ -27,13 +27,12 @@ public final class Operators {
      * @throws NotFoundException if no role is configured, or the caller does not have the role
      */
     public static String require(@Nullable SecurityContext caller) {
-        return CDI.current()
-                .select(Bridge.class)
-                .get()
-                .settings()
-                .operatorsRole()
-                .flatMap(role -> Optional.ofNullable(caller).filter(known -> known.isUserInRole(role)))
-                .map(SecurityContext::getUserPrincipal)
+        Bridge bridge = CDI.current().select(Bridge.class).get();
+        Optional<String> role = bridge.settings().operatorsRole();
+        if (role.isEmpty() || caller == null || !caller.isUserInRole(role.get())) {
+            throw new NotFoundException();
+        }
+        return Optional.ofNullable(caller.getUserPrincipal())
                 .map(Principal::getName)
                 .filter(name -> !name.isBlank())
                 .orElseThrow(NotFoundException::new);

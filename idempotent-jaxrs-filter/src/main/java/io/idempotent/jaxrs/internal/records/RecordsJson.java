@@ -115,22 +115,21 @@ public final class RecordsJson {
      */
     public static JsonObject of(Monitoring monitoring, Instant now) {
         Map<String, State> stores = monitoring.stores();
+        List<JsonObject> deployed =
+                monitoring.operations().stream().map(RecordsJson::of).toList();
+        JsonArray lastHour = operations(monitoring.lastHour());
+        List<JsonObject> states = stores.entrySet().stream()
+                .map(store -> store(store.getKey(), store.getValue(), stores.keySet()))
+                .toList();
         JsonObjectBuilder json = ProblemDocument.JSON
                 .createObjectBuilder()
                 .add("now", now.toString())
-                .add(
-                        "deployed",
-                        array(monitoring.operations().stream()
-                                .map(RecordsJson::of)
-                                .toList()))
-                .add("operations", operations(monitoring.lastHour()))
-                .add(
-                        "stores",
-                        array(stores.entrySet().stream()
-                                .map(store -> store(store.getKey(), store.getValue(), stores.keySet()))
-                                .toList()));
-        if (stores.entrySet().stream()
-                .noneMatch(store -> store.getValue() == State.DOWN && !isDatasource(store.getKey()))) {
+                .add("deployed", array(deployed))
+                .add("operations", lastHour)
+                .add("stores", array(states));
+        boolean isWholeStoreDown = stores.entrySet().stream()
+                .anyMatch(store -> store.getValue() == State.DOWN && !isDatasource(store.getKey()));
+        if (!isWholeStoreDown) {
             json.add("inDoubt", inDoubt(monitoring.inDoubt()));
         }
         return json.build();
@@ -140,13 +139,17 @@ public final class RecordsJson {
         Map<String, List<JsonObject>> byOperation = minutes.stream()
                 .collect(Collectors.groupingBy(
                         Minute::operation, TreeMap::new, Collectors.mapping(RecordsJson::of, Collectors.toList())));
-        return array(byOperation.entrySet().stream()
-                .map(operation -> ProblemDocument.JSON
-                        .createObjectBuilder()
-                        .add("operation", operation.getKey())
-                        .add("minutes", array(operation.getValue()))
-                        .build())
-                .toList());
+        List<JsonObject> operations = new ArrayList<>();
+        byOperation.forEach((name, itsMinutes) -> operations.add(operation(name, itsMinutes)));
+        return array(operations);
+    }
+
+    private static JsonObject operation(String name, List<JsonObject> minutes) {
+        return ProblemDocument.JSON
+                .createObjectBuilder()
+                .add("operation", name)
+                .add("minutes", array(minutes))
+                .build();
     }
 
     private static JsonObject of(Monitoring.Deployed deployed) {
