@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringTokenizer;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Converts forms, query strings and paths to canonical strings, so that requests compare equal however they are
@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
 final class FormFields {
     /** The Unicode replacement character, which a decoder substitutes for bytes that it cannot decode. */
     private static final char UNKNOWN = '\ufffd';
+
+    private static final String PATH_SEPARATORS = "/;=,";
 
     private FormFields() {}
 
@@ -47,9 +49,9 @@ final class FormFields {
                         .append(framed(value.get()));
             }
         }
-        return Optional.of(fields.entrySet().stream()
-                .map(field -> "&" + field.getKey() + field.getValue())
-                .collect(Collectors.joining()));
+        StringBuilder canonical = new StringBuilder();
+        fields.forEach((name, values) -> canonical.append('&').append(name).append(values));
+        return Optional.of(canonical.toString());
     }
 
     /**
@@ -57,15 +59,25 @@ final class FormFields {
      * is empty if the path cannot be decoded without loss.
      */
     static Optional<String> canonicalPath(String path) {
-        List<Optional<String>> pieces = Arrays.stream(path.split("(?<=[/;=,])|(?=[/;=,])"))
-                .map(piece -> piece.matches("[/;=,]")
-                        ? Optional.of(piece)
-                        : decoded(piece.replace("+", "%2B"), StandardCharsets.UTF_8)
-                                .map(FormFields::framed))
-                .toList();
-        return pieces.stream().allMatch(Optional::isPresent)
-                ? Optional.of(pieces.stream().map(Optional::orElseThrow).collect(Collectors.joining()))
-                : Optional.empty();
+        if (path.isEmpty()) {
+            return Optional.of(framed(path));
+        }
+        StringBuilder canonical = new StringBuilder();
+        StringTokenizer piecesAndSeparators = new StringTokenizer(path, PATH_SEPARATORS, true);
+        while (piecesAndSeparators.hasMoreTokens()) {
+            String piece = piecesAndSeparators.nextToken();
+            if (PATH_SEPARATORS.contains(piece)) {
+                canonical.append(piece);
+                continue;
+            }
+            // In a path, unlike in a form, a plus sign is not a space.
+            Optional<String> text = decoded(piece.replace("+", "%2B"), StandardCharsets.UTF_8);
+            if (text.isEmpty()) {
+                return Optional.empty();
+            }
+            canonical.append(framed(text.get()));
+        }
+        return Optional.of(canonical.toString());
     }
 
     private static String framed(String text) {

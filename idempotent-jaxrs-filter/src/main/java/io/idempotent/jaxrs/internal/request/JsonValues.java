@@ -3,12 +3,11 @@
 package io.idempotent.jaxrs.internal.request;
 
 import java.nio.CharBuffer;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -19,17 +18,22 @@ import java.util.stream.Collectors;
 final class JsonValues {
     private static final int DEEPEST = 100;
     private static final int LONGEST_EXPONENT = 17;
-    private static final Pattern NUMBER =
-            Pattern.compile("(-?)(0|[1-9][0-9]*+)(?:\\.([0-9]++))?(?:[eE]([+-]?)0*+([0-9]*+)(?<=[0-9]))?");
     private static final String ESCAPES = "\"\\/bfnrt";
     private static final String ESCAPED = "\"\\/\b\f\n\r\t";
 
     /** The JSON text. The buffer's position is the next character to read. */
     private final CharBuffer text;
 
+    /** The canonical form of what has been read. Each value appends itself. */
+    private final StringBuilder canonical;
+
     private JsonValues(String text) {
-        this.text = CharBuffer.wrap(text);
+        this.text = CharBuffer.wrap(text.toCharArray());
+        this.canonical = new StringBuilder(text.length());
     }
+
+    /** A member of an object. Its canonical form has the name and the value. */
+    private record Member(String name, String canonical) {}
 
     /**
      * Signals that the text has no canonical form. The exception has no stack trace, because this is not an error and
@@ -51,8 +55,8 @@ final class JsonValues {
     static Optional<String> canonical(String text, Set<String> ignored) {
         JsonValues reader = new JsonValues(text);
         try {
-            String value = reader.value(0, ignored);
-            return reader.next() == 0 ? Optional.of(value) : Optional.empty();
+            reader.value(0, ignored);
+            return reader.next() == 0 ? Optional.of(reader.canonical.toString()) : Optional.empty();
         } catch (NoValueException none) {
             return Optional.empty();
         }
@@ -60,17 +64,27 @@ final class JsonValues {
 
     /** Skips whitespace, and returns the next character without consuming it. At the end of the text it returns 0. */
     private char next() throws NoValueException {
-        while (text.hasRemaining() && " \t\r\n".indexOf(text.charAt(0)) >= 0) {
+        while (peek() == ' ' || peek() == '\t' || peek() == '\r' || peek() == '\n') {
             text.get();
         }
-        char next = text.hasRemaining() ? text.charAt(0) : 0;
-        require(next != 0 || !text.hasRemaining());
-        return next;
+        require(peek() != 0 || !text.hasRemaining());
+        return peek();
     }
 
+    /** Returns the next character without consuming it, or 0 at the end of the text. */
+    private char peek() {
+        return text.hasRemaining() ? text.get(text.position()) : 0;
+    }
+
+    /** Skips whitespace, and then consumes the next character if it is the expected one. */
     private boolean skip(char expected) throws NoValueException {
-        boolean isThere = next() == expected;
-        return isThere && text.get() == expected;
+        next();
+        return take(expected);
+    }
+
+    /** Consumes the next character if it is the expected one. */
+    private boolean take(char expected) {
+        return peek() == expected && text.get() == expected;
     }
 
     private static void require(boolean holds) throws NoValueException {
@@ -79,35 +93,53 @@ final class JsonValues {
         }
     }
 
-    private String value(int depth, Set<String> ignored) throws NoValueException {
+    private void value(int depth, Set<String> ignored) throws NoValueException {
         require(depth < DEEPEST);
-        return switch (next()) {
+        switch (next()) {
             case '{' -> object(depth, ignored);
             case '[' -> array(depth, ignored);
-            case '"' -> framed(string());
+            case '"' -> appendFramed(string());
             case 't' -> literal("true");
             case 'f' -> literal("false");
             case 'n' -> literal("null");
             default -> number();
-        };
+        }
     }
 
-    private String object(int depth, Set<String> ignored) throws NoValueException {
-        Map<String, String> members = new TreeMap<>();
+    private void object(int depth, Set<String> ignored) throws NoValueException {
+        List<Member> members = new ArrayList<>();
         skip('{');
         if (!skip('}')) {
             do {
-                require(next() == '"');
-                String name = string();
-                require(skip(':'));
-                String value = value(depth + 1, below(name, ignored));
-                require(ignored.contains(name) || members.put(framed(name), value) == null);
+                Member member = member(depth, ignored);
+                if (!ignored.contains(member.name())) {
+                    members.add(member);
+                }
             } while (skip(','));
             require(skip('}'));
         }
-        StringBuilder canonical = new StringBuilder("{");
-        members.forEach((name, value) -> canonical.append(name).append(value));
-        return canonical.append('}').toString();
+        // Each canonical form begins with the member's name, so the members of one name become neighbours.
+        members.sort(Comparator.comparing(Member::canonical));
+        canonical.append('{');
+        for (int i = 0; i < members.size(); i++) {
+            Member member = members.get(i);
+            require(i == 0 || !member.name().equals(members.get(i - 1).name()));
+            canonical.append(member.canonical());
+        }
+        canonical.append('}');
+    }
+
+    /** Reads a member without leaving it in the canonical form, because its place depends on the other members. */
+    private Member member(int depth, Set<String> ignored) throws NoValueException {
+        require(next() == '"');
+        String name = string();
+        require(skip(':'));
+        int start = canonical.length();
+        appendFramed(name);
+        value(depth + 1, below(name, ignored));
+        Member member = new Member(name, canonical.substring(start));
+        canonical.setLength(start);
+        return member;
     }
 
     private static Set<String> below(String name, Set<String> paths) {
@@ -119,23 +151,23 @@ final class JsonValues {
                         .collect(Collectors.toSet());
     }
 
-    private String array(int depth, Set<String> ignored) throws NoValueException {
-        StringBuilder canonical = new StringBuilder("[");
+    private void array(int depth, Set<String> ignored) throws NoValueException {
+        canonical.append('[');
         skip('[');
         if (!skip(']')) {
             do {
-                canonical.append(value(depth + 1, ignored));
+                value(depth + 1, ignored);
             } while (skip(','));
             require(skip(']'));
         }
-        return canonical.append(']').toString();
+        canonical.append(']');
     }
 
-    private String literal(String name) throws NoValueException {
+    private void literal(String name) throws NoValueException {
         for (int i = 0; i < name.length(); i++) {
             require(get() == name.charAt(i));
         }
-        return name.substring(0, 1);
+        canonical.append(name.charAt(0));
     }
 
     private char get() throws NoValueException {
@@ -144,21 +176,38 @@ final class JsonValues {
     }
 
     /**
-     * Prefixes a string with a quote and its length, so that its content cannot be confused with the surrounding
+     * Appends a string after a quote and its length, so that its content cannot be confused with the surrounding
      * structure.
      */
-    private static String framed(String content) {
-        return "\"" + content.length() + ":" + content;
+    private void appendFramed(String content) {
+        canonical.append('"').append(content.length()).append(':').append(content);
     }
 
     private String string() throws NoValueException {
-        StringBuilder content = new StringBuilder();
         get();
-        for (char character = get(); character != '"'; character = get()) {
-            require(character >= ' ');
-            content.append(character == '\\' ? escaped() : character);
+        String beginning = unescapedCharacters();
+        if (take('"')) {
+            return beginning;
+        }
+        StringBuilder content = new StringBuilder(beginning);
+        while (!take('"')) {
+            require(take('\\'));
+            content.append(escaped()).append(unescapedCharacters());
         }
         return content.toString();
+    }
+
+    /** Reads up to the next quote, backslash or control character. */
+    private String unescapedCharacters() {
+        int start = text.position();
+        for (char next = peek(); next >= ' ' && next != '"' && next != '\\'; next = peek()) {
+            text.get();
+        }
+        return readSince(start);
+    }
+
+    private String readSince(int start) {
+        return new String(text.array(), start, text.position() - start);
     }
 
     private char escaped() throws NoValueException {
@@ -177,31 +226,53 @@ final class JsonValues {
         return ESCAPED.charAt(known);
     }
 
-    private String number() throws NoValueException {
-        Matcher number = NUMBER.matcher(text);
-        require(number.lookingAt());
-        String canonical = canonical(number);
-        text.position(text.position() + number.end());
-        return canonical;
-    }
-
     /**
-     * Returns the canonical form of a number: its digits without leading or trailing zeros, and the power of ten of the
+     * Appends the canonical form of a number: its digits without leading or trailing zeros, and the power of ten of the
      * last digit. For example, {@code 1.50} becomes {@code 15e-1;}.
      */
-    private static String canonical(Matcher number) throws NoValueException {
-        String fraction = Optional.ofNullable(number.group(3)).orElse("");
-        String exponent = Optional.ofNullable(number.group(5)).orElse("");
-        require(exponent.length() <= LONGEST_EXPONENT);
-        String digits = (number.group(2) + fraction).replaceFirst("^0++", "");
+    private void number() throws NoValueException {
+        String sign = take('-') ? "-" : "";
+        String integer = take('0') ? "0" : digits();
+        String fraction = take('.') ? digits() : "";
+        long exponent = take('e') || take('E') ? exponent() : 0;
+
+        String digits = withoutLeadingZeros(integer.concat(fraction));
+        if (digits.isEmpty()) {
+            canonical.append("0;");
+            return;
+        }
         int end = digits.length();
-        while (end > 0 && digits.charAt(end - 1) == '0') {
+        while (digits.charAt(end - 1) == '0') {
             end--;
         }
-        long power = exponent.isEmpty() ? 0 : Long.parseLong(number.group(4) + exponent);
-        return end == 0
-                ? "0;"
-                : number.group(1) + digits.substring(0, end) + "e" + (power - fraction.length() + digits.length() - end)
-                        + ";";
+        long power = exponent - fraction.length() + (digits.length() - end);
+        canonical.append(sign).append(digits, 0, end);
+        canonical.append('e').append(power).append(';');
+    }
+
+    private long exponent() throws NoValueException {
+        boolean isNegative = !take('+') && take('-');
+        String digits = withoutLeadingZeros(digits());
+        require(digits.length() <= LONGEST_EXPONENT);
+        long magnitude = digits.isEmpty() ? 0 : Long.parseLong(digits);
+        return isNegative ? -magnitude : magnitude;
+    }
+
+    /** Reads one or more digits. */
+    private String digits() throws NoValueException {
+        int start = text.position();
+        while (peek() >= '0' && peek() <= '9') {
+            text.get();
+        }
+        require(text.position() > start);
+        return readSince(start);
+    }
+
+    private static String withoutLeadingZeros(String digits) {
+        int start = 0;
+        while (start < digits.length() && digits.charAt(start) == '0') {
+            start++;
+        }
+        return digits.substring(start);
     }
 }

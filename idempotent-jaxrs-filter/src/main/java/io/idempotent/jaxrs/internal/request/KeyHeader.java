@@ -3,7 +3,6 @@
 package io.idempotent.jaxrs.internal.request;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,6 +27,8 @@ public final class KeyHeader {
             " *; *[a-z*][a-z0-9_.*-]*+(?:=(?:" + QUOTED + "|%\"[ -~&&[^\"]]*+\"|[!-~&&[^\",;]]++))?";
     private static final Pattern VALUE =
             Pattern.compile("[ \t]*+(?:" + QUOTED + "(?:" + PARAMETER + ")*+|([ -~&&[^\",;\\\\]]*+))[ \t]*");
+
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(.)");
 
     private static final String PLACE = "in the header ";
 
@@ -56,9 +57,9 @@ public final class KeyHeader {
             throw invalid(
                     "is not one string of printable ASCII characters; put a key with a comma, semicolon, quote or backslash in quotes");
         }
-        String key = Optional.ofNullable(parts.group(1))
-                .map(quoted -> quoted.replaceAll("\\\\(.)", "$1"))
-                .orElseGet(() -> parts.group(3).strip());
+        String quoted = parts.group(1);
+        String key =
+                quoted == null ? parts.group(3).strip() : ESCAPE.matcher(quoted).replaceAll("$1");
         if (key.isBlank()) {
             throw KeyInvalidException.missing(operation, part(), "is empty");
         }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.zip.InflaterInputStream;
 
 import jakarta.ws.rs.container.ContainerRequestContext;
@@ -46,6 +47,7 @@ final class RequestContent {
 
     private static final int LONGEST_TEXT_WITH_IGNORED_FIELDS = 1024 * 1024;
     private static final String BOUNDARY = "boundary";
+    private static final Pattern OUTER_QUOTES = Pattern.compile("^\"|\"$");
 
     private final String type;
     private final Map<String, String> parameters = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -58,18 +60,21 @@ final class RequestContent {
     }
 
     RequestContent(@Nullable MediaType mediaType, @Nullable String encoding, long limit, Set<String> ignoredFields) {
-        Optional<MediaType> named = Optional.ofNullable(mediaType);
-        this.type = named.map(known -> known.getType() + "/" + known.getSubtype())
-                .orElse("")
-                .toLowerCase(Locale.ROOT);
-        // Remove the quotes around parameter values, because some runtimes leave them in.
-        named.ifPresent(known ->
-                known.getParameters().forEach((name, value) -> parameters.put(name, value.replaceAll("^\"|\"$", ""))));
+        this.type =
+                mediaType == null ? "" : (mediaType.getType() + "/" + mediaType.getSubtype()).toLowerCase(Locale.ROOT);
+        if (mediaType != null) {
+            mediaType.getParameters().forEach((name, value) -> parameters.put(name, unquoted(value)));
+        }
         this.encoding = Optional.ofNullable(encoding)
                 .map(value -> value.strip().toLowerCase(Locale.ROOT))
                 .orElse("identity");
         this.limit = limit;
         this.ignoredFields = ignoredFields;
+    }
+
+    /** Removes the quotes around a parameter's value, because some runtimes leave them in. */
+    private static String unquoted(String value) {
+        return OUTER_QUOTES.matcher(value).replaceAll("");
     }
 
     /**
@@ -160,7 +165,8 @@ final class RequestContent {
      */
     private static byte[] digest(String values) {
         ByteBuffer characters = ByteBuffer.allocate(values.length() * Character.BYTES);
-        characters.asCharBuffer().put(values);
+        // A buffer copies an array in bulk, but a string character by character.
+        characters.asCharBuffer().put(values.toCharArray());
         MessageDigest digest = RequestFingerprint.sha256();
         digest.update(characters);
         return digest.digest();
