@@ -4,7 +4,9 @@ package io.idempotent.internal.platform;
 
 import java.lang.reflect.Method;
 import java.sql.Connection;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * @param identity the object by which the server identifies the pool
  */
 public record PayaraPool(Object identity) {
+    private static final Map<Getter, Method> METHODS = new ConcurrentHashMap<>();
+
+    private record Getter(Class<?> owner, String name) {}
 
     public static boolean isBehind(DataSource source) {
         return source.getClass().getName().startsWith("com.sun.gjc.");
@@ -67,21 +72,27 @@ public record PayaraPool(Object identity) {
      * Finds a getter that the class declares or inherits. One of the server's getters is not public, and others are
      * inherited if the pool associates connections with threads.
      */
-    private static Method method(Class<?> type, String getter) throws NoSuchMethodException {
+    private static Method find(Getter getter) throws NoSuchMethodException {
         try {
-            Method method = type.getDeclaredMethod(getter);
+            Method method = getter.owner().getDeclaredMethod(getter.name());
             method.setAccessible(true);
             return method;
         } catch (NoSuchMethodException inherited) {
-            return type.getMethod(getter);
+            return getter.owner().getMethod(getter.name());
         }
     }
 
-    private static @Nullable Object read(Object owner, String getter) {
+    private static @Nullable Object read(Object owner, String name) {
+        Getter getter = new Getter(owner.getClass(), name);
         try {
-            return method(owner.getClass(), getter).invoke(owner);
+            Method method = METHODS.get(getter);
+            if (method == null) {
+                method = find(getter);
+                METHODS.put(getter, method);
+            }
+            return method.invoke(owner);
         } catch (ReflectiveOperationException other) {
-            throw new IllegalStateException(owner.getClass().getName() + "." + getter + "() cannot be called", other);
+            throw new IllegalStateException(owner.getClass().getName() + "." + name + "() cannot be called", other);
         }
     }
 }
