@@ -97,9 +97,10 @@ public interface DirectWriters {
 
     /**
      * Returns the status and headers that Quarkus sends if the method returns an entity and not a {@code Response}.
-     * Annotations on the method, such as {@code @ResponseStatus}, can set them.
+     * Annotations on the method, such as {@code @ResponseStatus}, can set them. The result is empty if the method has
+     * no such annotation.
      */
-    Response head(int usualStatus, Method method);
+    Optional<Response> annotatedHead(int usualStatus, Method method);
 
     /** Returns whether Quarkus would call the writer's {@code writeResponse} instead of its {@code writeTo}. */
     boolean writesDirectly(Object writer);

@@ -3,7 +3,7 @@
 package io.idempotent.jaxrs.internal.platform;
 
 import java.io.IOException;
-import java.lang.reflect.Method;
+import java.util.List;
 
 import jakarta.ws.rs.container.ContainerRequestContext;
 
@@ -68,12 +68,7 @@ public final class EventLoopRequest {
      * nothing on older versions of Quarkus, such as 3.17.4, which have no such switch.
      */
     static void disableCancellation(Object handler) {
-        Method setter;
-        try {
-            setter = handler.getClass().getMethod("setCancellable", boolean.class);
-        } catch (NoSuchMethodException older) {
-            return;
-        }
-        Reflection.invoke(setter, handler, false);
+        Reflection.method(handler.getClass(), List.of("setCancellable"), boolean.class)
+                .ifPresent(setter -> Reflection.invoke(setter, handler, false));
     }
 }

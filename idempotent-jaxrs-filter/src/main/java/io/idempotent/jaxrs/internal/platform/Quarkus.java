@@ -29,6 +29,8 @@ public final class Quarkus {
 
     private static final Pattern EXPRESSION = Pattern.compile("\\$\\{([^${}:]+)(?::([^${}]*))?}");
 
+    private static final Pattern UNESCAPED_COMMA = Pattern.compile("(?<!\\\\),");
+
     private Quarkus() {}
 
     /**
@@ -46,7 +48,7 @@ public final class Quarkus {
                 .orElse(Objects.requireNonNullElse(found.group(2), ""))));
         return EXPRESSION.matcher(expanded).find()
                 ? roles(expanded)
-                : Stream.of(expanded.split("(?<!\\\\),"))
+                : Stream.of(UNESCAPED_COMMA.split(expanded))
                         .map(role -> role.replace("\\,", ",").strip());
     }
 
@@ -82,10 +84,9 @@ public final class Quarkus {
     /** Returns whether an annotation is one of Quarkus's security annotations that admit only authenticated callers. */
     @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#sameResponses")
     public static boolean requiresAuthentication(Annotation annotation) {
-        return annotation
-                .annotationType()
-                .getName()
-                .matches("io\\.quarkus\\.security\\.(Authenticated|PermissionsAllowed.*)");
+        String name = annotation.annotationType().getName();
+        return name.equals("io.quarkus.security.Authenticated")
+                || name.startsWith("io.quarkus.security.PermissionsAllowed");
     }
 
     /**

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.platform;
 
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
@@ -68,9 +67,12 @@ final class QuarkusRequest {
      * version has every handler class.
      */
     private Optional<ServerRestHandler> handler(String name) {
-        return Arrays.stream(context.getHandlers())
-                .skip(context.getPosition())
-                .filter(handler -> handler.getClass().getSimpleName().equals(name))
-                .findFirst();
+        ServerRestHandler[] handlers = context.getHandlers();
+        for (int i = context.getPosition(); i < handlers.length; i++) {
+            if (handlers[i].getClass().getSimpleName().equals(name)) {
+                return Optional.of(handlers[i]);
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -162,13 +162,18 @@ record QuarkusResponse(ResteasyReactiveRequestContext context, ThreadSetupAction
     }
 
     @Override
-    public Response head(int usualStatus, Method method) {
+    public Optional<Response> annotatedHead(int usualStatus, Method method) {
         ResponseStatus status = method.getAnnotation(ResponseStatus.class);
+        boolean hasHeaders = method.isAnnotationPresent(ResponseHeader.class)
+                || method.isAnnotationPresent(ResponseHeader.List.class);
+        if (status == null && !hasHeaders) {
+            return Optional.empty();
+        }
         Response.ResponseBuilder head = Response.status(status == null ? usualStatus : status.value());
         for (ResponseHeader header : method.getAnnotationsByType(ResponseHeader.class)) {
             Stream.of(header.value()).forEach(value -> head.header(header.name(), value));
         }
-        return head.build();
+        return Optional.of(head.build());
     }
 
     static Response standard(Object restResponse) {
@@ -195,12 +200,16 @@ record QuarkusResponse(ResteasyReactiveRequestContext context, ThreadSetupAction
     @Override
     public Optional<MessageBodyWriter<Object>> writer(
             Class<?> entity, Type generic, Annotation[] annotations, MediaType mediaType) {
-        return writers(entity, mediaType).stream()
-                .filter(writer -> writesDirectly(writer)
-                        ? ((ServerMessageBodyWriter<Object>) writer)
-                                .isWriteable(entity, generic, context.getResteasyReactiveResourceInfo(), mediaType)
-                        : writer.isWriteable(entity, generic, annotations, mediaType))
-                .findFirst();
+        for (MessageBodyWriter<Object> writer : writers(entity, mediaType)) {
+            boolean isWriteable = writesDirectly(writer)
+                    ? ((ServerMessageBodyWriter<Object>) writer)
+                            .isWriteable(entity, generic, context.getResteasyReactiveResourceInfo(), mediaType)
+                    : writer.isWriteable(entity, generic, annotations, mediaType);
+            if (isWriteable) {
+                return Optional.of(writer);
+            }
+        }
+        return Optional.empty();
     }
 
     @Override

@@ -5,10 +5,11 @@ package io.idempotent.jaxrs.internal.platform;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedHashMap;
@@ -39,6 +40,12 @@ final class QuarkusWrite {
      */
     private static final Pattern OF_STREAMS = Pattern.compile(
             "org\\.jboss\\..*\\.(Server(File|Path)(Part)?BodyHandler|StreamingOutputMessageBodyWriter)");
+
+    private static final Set<String> HEADER_SETTERS = Set.of("addResponseHeader", "setResponseHeader");
+
+    /** The methods of Quarkus's connection by which a writer sends something that the library cannot copy. */
+    private static final Set<String> BYPASSING =
+            Set.of("write", "sendFile", "createResponseOutputStream", "setStatusCode");
 
     private final QuarkusResponse response;
     private final WriterInterceptorContext standard;
@@ -131,16 +138,18 @@ final class QuarkusWrite {
         if (standard.getEntity() != original) {
             return all;
         }
-        Stream<?> passedOver = all.stream()
-                .takeWhile(writer -> !writer.isWriteable(
-                        standard.getType(), standard.getGenericType(), standard.getAnnotations(), mediaType));
-        return Stream.concat(
-                        passedOver,
-                        Stream.concat(
-                                Stream.of(QuarkusInternals.read(
-                                        QuarkusInternals.get().writer(), standard)),
-                                all.stream()))
-                .toList();
+        List<Object> candidates = new ArrayList<>();
+        for (MessageBodyWriter<Object> writer : all) {
+            if (writer.isWriteable(
+                    standard.getType(), standard.getGenericType(), standard.getAnnotations(), mediaType)) {
+                break;
+            }
+            candidates.add(writer);
+        }
+        Object chosen = QuarkusInternals.read(QuarkusInternals.get().writer(), standard);
+        candidates.add(chosen);
+        candidates.addAll(all);
+        return candidates;
     }
 
     private boolean writes(Object writer) {
@@ -208,9 +217,9 @@ final class QuarkusWrite {
             client.mute();
             body.write(whole.get());
             body.close();
-        } else if (method.getName().matches("(add|set)ResponseHeader") && arguments[1] instanceof CharSequence value) {
+        } else if (HEADER_SETTERS.contains(method.getName()) && arguments[1] instanceof CharSequence value) {
             ownHeaders.add(arguments[0].toString(), value.toString());
-        } else if (method.getName().matches("write|sendFile|createResponseOutputStream|setStatusCode")) {
+        } else if (BYPASSING.contains(method.getName())) {
             bypassed();
         }
         Object connection = response.context().serverResponse();

@@ -6,7 +6,11 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +20,24 @@ import org.jspecify.annotations.Nullable;
  */
 @Workaround(product = "Quarkus REST", versions = "3.33", test = "ServerSuite#sameResponses")
 public final class Reflection {
+    private static final Map<Signature, Optional<Method>> METHODS = new ConcurrentHashMap<>();
+
     private Reflection() {}
+
+    private record Signature(Class<?> owner, List<String> names, List<Class<?>> parameters) {
+        Optional<Method> find() {
+            return Stream.of(owner.getMethods()).filter(this::matches).findFirst();
+        }
+
+        private boolean matches(Method method) {
+            return names.contains(method.getName()) && parameters.equals(List.of(method.getParameterTypes()));
+        }
+    }
+
+    /** Returns the public method of a class that has one of the names. Each method is looked up only once. */
+    static Optional<Method> method(Class<?> owner, List<String> names, Class<?>... parameters) {
+        return METHODS.computeIfAbsent(new Signature(owner, names, List.of(parameters)), Signature::find);
+    }
 
     static @Nullable Object invoke(Method method, Object target, @Nullable Object... arguments) {
         try {

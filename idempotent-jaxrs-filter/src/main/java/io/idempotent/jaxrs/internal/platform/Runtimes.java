@@ -5,8 +5,10 @@ package io.idempotent.jaxrs.internal.platform;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -28,6 +30,8 @@ public final class Runtimes {
                     + "|org\\.(slf4j|hibernate|jboss\\.logging|eclipse\\.yasson|apache\\.(logging|openejb|tomee)))\\..*"
                     + "|io\\.idempotent\\.(\\w+|jaxrs\\.IdempotencyExceptionMapper)");
 
+    private static final Map<Class<?>, Boolean> IS_OF_PLATFORM = new ConcurrentHashMap<>();
+
     private Runtimes() {}
 
     /** Returns a provider's class and superclasses, except generated classes and those of a runtime. */
@@ -43,6 +47,11 @@ public final class Runtimes {
      */
     public static boolean isOfPlatform(String name) {
         return OWN_CLASSES.matcher(name).matches() || LIBRARIES.matcher(name).matches();
+    }
+
+    /** Returns {@link #isOfPlatform(String)} for the name of a loaded class, and caches the result. */
+    public static boolean isOfPlatform(Class<?> type) {
+        return IS_OF_PLATFORM.computeIfAbsent(type, any -> isOfPlatform(any.getName()));
     }
 
     /** Returns whether a member's name shows that a JPA provider or a coverage tool has added it to its class. */
@@ -74,9 +83,6 @@ public final class Runtimes {
     }
 
     static Optional<Object> read(Object target, List<String> getters) {
-        return Stream.of(target.getClass().getMethods())
-                .filter(method -> getters.contains(method.getName()) && method.getParameterCount() == 0)
-                .findFirst()
-                .map(getter -> Reflection.invoke(getter, target));
+        return Reflection.method(target.getClass(), getters).map(getter -> Reflection.invoke(getter, target));
     }
 }

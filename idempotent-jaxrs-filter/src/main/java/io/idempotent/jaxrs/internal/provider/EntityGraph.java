@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.BaseStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,7 +37,17 @@ import org.jspecify.annotations.Nullable;
 public final class EntityGraph {
     private static final Map<Class<?>, List<Field>> FIELDS = new ConcurrentHashMap<>();
 
+    private static final Map<Class<?>, List<Field>> OPEN_FIELDS = new ConcurrentHashMap<>();
+
     private static final Map<Class<?>, Boolean> HAS_BEHAVIOUR = new ConcurrentHashMap<>();
+
+    private static final Map<Class<?>, Boolean> IS_PLAIN_VALUE = new ConcurrentHashMap<>();
+
+    private static final List<Class<?>> CONTAINERS =
+            List.of(Object[].class, Optional.class, Collection.class, Map.class);
+
+    private static final List<Class<?>> STREAMS =
+            List.of(BaseStream.class, Iterator.class, InputStream.class, Reader.class);
 
     private EntityGraph() {}
 
@@ -47,34 +57,23 @@ public final class EntityGraph {
      * the collection's class instead of its elements' classes.
      */
     static Set<Class<?>> classes(Object entity) {
-        Map<Class<?>, Boolean> isOfApplication = new HashMap<>();
         Set<Class<?>> found = new HashSet<>();
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<Object> open = new ArrayDeque<>(List.of(entity));
-        Consumer<@Nullable Object> visit = part -> {
-            if (part != null) {
-                open.add(part);
-            }
-        };
         while (!open.isEmpty()) {
             Object value = open.remove();
             Class<?> type = value.getClass();
+            List<Object> nested = List.of();
             if (type.isArray() || isOfJdk(type)) {
-                List<@Nullable Object> parts = parts(value).orElse(List.of());
-                if (!parts.isEmpty() && seen.add(value)) {
-                    parts.forEach(visit);
-                }
-            } else if (isOfApplication.computeIfAbsent(type, any -> !Runtimes.isOfPlatform(type.getName()))
-                    && seen.add(value)) {
-                for (Field field : fieldList(type)) {
-                    if (!Modifier.isTransient(field.getModifiers())) {
-                        visit.accept(read(field, value));
-                    }
-                }
+                nested = nestedElements(value);
+            } else if (!Runtimes.isOfPlatform(type)) {
                 found.add(type);
-            } else if ((value instanceof Collection<?> || value instanceof Map<?, ?>)
-                    && !(value instanceof JsonValue)) {
+                nested = nestedInFields(value, field -> !Modifier.isTransient(field.getModifiers()));
+            } else if (isCollectionOrMap(value) && !(value instanceof JsonValue)) {
                 found.add(type);
+            }
+            if (!nested.isEmpty() && seen.add(value)) {
+                open.addAll(nested);
             }
         }
         return found;
@@ -103,22 +102,78 @@ public final class EntityGraph {
                 || hasStream(entity, Collections.newSetFromMap(new IdentityHashMap<>()));
     }
 
-    private static boolean hasStream(@Nullable Object value, Set<Object> seen) {
-        if (value instanceof BaseStream<?, ?>
-                || value instanceof Iterator<?>
-                || value instanceof InputStream
-                || value instanceof Reader) {
+    private static boolean hasStream(Object value, Set<Object> seen) {
+        if (isOneOf(STREAMS, value.getClass())) {
             return true;
         }
-        List<@Nullable Object> parts = value == null ? List.of() : parts(value).orElse(List.of());
-        if (!parts.isEmpty() && seen.add(value)) {
-            for (Object part : parts) {
+        List<Object> nested = hasInspectedFields(value) ? nestedInFields(value, field -> true) : nestedElements(value);
+        if (!nested.isEmpty() && seen.add(value)) {
+            for (Object part : nested) {
                 if (hasStream(part, seen)) {
                     return true;
                 }
             }
         }
         return false;
+    }
+
+    /** Returns the elements of an array or a JDK container, except null and plain values. */
+    private static List<Object> nestedElements(Object container) {
+        List<Object> nested = new ArrayList<>();
+        for (Object element : parts(container).orElse(List.of())) {
+            if (element != null && !isPlainValue(element.getClass())) {
+                nested.add(element);
+            }
+        }
+        return nested;
+    }
+
+    /** Returns the values of an object's chosen fields, except null and plain values. */
+    private static List<Object> nestedInFields(Object owner, Predicate<Field> isChosen) {
+        List<Object> nested = new ArrayList<>();
+        for (Field field : OPEN_FIELDS.computeIfAbsent(owner.getClass(), EntityGraph::openFields)) {
+            Object value = isChosen.test(field) ? read(field, owner) : null;
+            if (value != null && !isPlainValue(value.getClass())) {
+                nested.add(value);
+            }
+        }
+        return nested;
+    }
+
+    /** Returns the fields that can hold more than a plain value. A field of a final class, such as String, cannot. */
+    private static List<Field> openFields(Class<?> type) {
+        return fields(type)
+                .filter(field -> !isAlwaysPlainValue(field.getType()))
+                .toList();
+    }
+
+    private static boolean isAlwaysPlainValue(Class<?> declared) {
+        return Modifier.isFinal(declared.getModifiers()) && isPlainValue(declared);
+    }
+
+    /** Returns whether a class is one of the JDK that is neither a container nor a stream, such as a string or a date. */
+    private static boolean isPlainValue(Class<?> type) {
+        return IS_PLAIN_VALUE.computeIfAbsent(
+                type, any -> isOfJdk(any) && !isOneOf(CONTAINERS, any) && !isOneOf(STREAMS, any));
+    }
+
+    private static boolean isOneOf(List<Class<?>> kinds, Class<?> type) {
+        for (Class<?> kind : kinds) {
+            if (kind.isAssignableFrom(type)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether the parts of an object are its fields. The fields of a foreign collection are never read. */
+    private static boolean hasInspectedFields(Object value) {
+        Class<?> type = value.getClass();
+        return !type.isArray() && !isOfJdk(type) && !(value instanceof Enum<?>) && !isCollectionOrMap(value);
+    }
+
+    private static boolean isCollectionOrMap(Object value) {
+        return value instanceof Collection<?> || value instanceof Map<?, ?>;
     }
 
     /** Returns whether two entities have the same classes and field values, so that a filter cannot tell them apart. */
@@ -198,13 +253,10 @@ public final class EntityGraph {
             parts.addAll(collection);
         } else if (isOfJdk(type) && value instanceof Map<?, ?> map) {
             parts.addAll(map.values());
-        } else if (isOfJdk(type)
-                || value instanceof Enum<?>
-                || value instanceof Collection<?>
-                || value instanceof Map<?, ?>) {
-            return Optional.empty();
-        } else {
+        } else if (hasInspectedFields(value)) {
             fieldList(type).forEach(field -> parts.add(read(field, value)));
+        } else {
+            return Optional.empty();
         }
         return Optional.of(parts);
     }

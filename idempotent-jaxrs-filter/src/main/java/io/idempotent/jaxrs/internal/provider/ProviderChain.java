@@ -2,11 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.provider;
 
-import java.io.InputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,7 +17,6 @@ import java.util.stream.Stream;
 
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.core.StreamingOutput;
 import jakarta.ws.rs.ext.MessageBodyWriter;
 
 import io.idempotent.jaxrs.internal.platform.RegisteredProviders;
@@ -31,8 +31,14 @@ import io.idempotent.jaxrs.internal.provider.Classifier.Role;
 public final class ProviderChain {
     private final Classifier classifier;
     private final List<ClassifiedProvider> filters;
+    private final List<ClassifiedProvider> filtersSeeingBody;
     private final List<ClassifiedProvider> writers;
+
+    /** The traits that at least one of the filters has. */
+    private final Set<Trait> filterTraits = EnumSet.noneOf(Trait.class);
+
     private final Map<Class<?>, List<ClassifiedProvider>> byEntity = new ConcurrentHashMap<>();
+    private final Map<Class<?>, List<ClassifiedProvider>> serializingByEntity = new ConcurrentHashMap<>();
 
     /**
      * Classifies the providers of a resource method.
@@ -44,6 +50,9 @@ public final class ProviderChain {
         this.filters = registered.filters().stream()
                 .flatMap(type -> classifier.classify(type, Role.FILTER, Set.of()))
                 .toList();
+        this.filtersSeeingBody =
+                filters.stream().filter(ProviderChain::seesBody).toList();
+        filters.forEach(filter -> filterTraits.addAll(filter.traits()));
         Stream<ClassifiedProvider> registeredWriters =
                 registered.writers().stream().flatMap(type -> classifier.classify(type, Role.WRITER, Set.of()));
         this.writers = Stream.concat(registeredWriters, classifier.serializers(annotations.stream()))
@@ -70,18 +79,30 @@ public final class ProviderChain {
         return writers.stream();
     }
 
+    /** Returns whether there is any filter, interceptor or writer. */
+    public boolean hasProviders() {
+        return hasFilters() || !writers.isEmpty();
+    }
+
+    /** Returns whether there is any response filter or writer interceptor. */
+    public boolean hasFilters() {
+        return !filters.isEmpty();
+    }
+
     /** Returns the filters and interceptors that read or replace the entity, or wrap its stream. */
     public List<ClassifiedProvider> filtersSeeingBody() {
-        return filters()
-                .filter(filter -> filter.has(Trait.OPAQUE)
-                        || filter.has(Trait.INSPECTS_ENTITY)
-                        || filter.has(Trait.REPLACES_ENTITY)
-                        || filter.has(Trait.WRAPS_STREAM))
-                .toList();
+        return filtersSeeingBody;
+    }
+
+    private static boolean seesBody(ClassifiedProvider filter) {
+        return filter.has(Trait.OPAQUE)
+                || filter.has(Trait.INSPECTS_ENTITY)
+                || filter.has(Trait.REPLACES_ENTITY)
+                || filter.has(Trait.WRAPS_STREAM);
     }
 
     public boolean hasFilter(Trait trait) {
-        return filters().anyMatch(filter -> filter.has(trait));
+        return filterTraits.contains(trait);
     }
 
     /**
@@ -89,15 +110,20 @@ public final class ProviderChain {
      *
      * @param types the media types that the entity can get; empty for any
      */
-    public List<ClassifiedProvider> writing(Object entity, List<MediaType> types) {
-        boolean isReplaced = hasFilter(Trait.REPLACES_ENTITY);
+    public List<ClassifiedProvider> writing(InspectedEntity inspected, List<MediaType> types) {
+        List<ClassifiedProvider> writing = new ArrayList<>();
         try {
-            return Stream.concat(
-                            writers().filter(writer -> isReplaced || takes(writer.type(), entity, types)),
-                            classesOf(entity).flatMap(this::codeOf))
-                    .toList();
+            for (ClassifiedProvider writer : writers) {
+                if (hasFilter(Trait.REPLACES_ENTITY) || takes(writer.type(), inspected.entity(), types)) {
+                    writing.add(writer);
+                }
+            }
+            for (Class<?> type : inspected.classes()) {
+                writing.addAll(codeOf(type));
+            }
+            return writing;
         } catch (RuntimeException | LinkageError unreadable) {
-            return List.of(unreadable(entity));
+            return List.of(unreadable(inspected.entity()));
         }
     }
 
@@ -109,10 +135,13 @@ public final class ProviderChain {
      * @param types the media types that the entity can get; empty for any
      */
     public List<ClassifiedProvider> providersFor(Object entity, List<MediaType> types) {
-        Stream<ClassifiedProvider> possibleWriters = filters.isEmpty()
-                ? writers().filter(writer -> takes(writer.type(), entity, types))
-                : writers().filter(writer -> produces(writer.type(), types));
-        return Stream.concat(filters(), possibleWriters).toList();
+        List<ClassifiedProvider> providers = new ArrayList<>(filters);
+        for (ClassifiedProvider writer : writers) {
+            if (hasFilters() ? produces(writer.type(), types) : takes(writer.type(), entity, types)) {
+                providers.add(writer);
+            }
+        }
+        return providers;
     }
 
     /**
@@ -120,29 +149,29 @@ public final class ProviderChain {
      * that has methods or annotated fields, and each serializer that their annotations name. If the elements of a
      * collection cannot be inspected, the collection's class is listed instead.
      */
-    public List<ClassifiedProvider> codeIn(Object entity) {
+    public List<ClassifiedProvider> codeIn(InspectedEntity inspected) {
+        List<ClassifiedProvider> code = new ArrayList<>();
         try {
-            return classesOf(entity).flatMap(this::codeThatSerializes).toList();
+            for (Class<?> type : inspected.classes()) {
+                code.addAll(serializingByEntity.computeIfAbsent(type, this::codeThatSerializes));
+            }
+            return code;
         } catch (RuntimeException | LinkageError unreadable) {
-            return List.of(unreadable(entity));
+            return List.of(unreadable(inspected.entity()));
         }
     }
 
-    private Stream<ClassifiedProvider> codeThatSerializes(Class<?> type) {
-        if (Runtimes.isOfPlatform(type.getName())) {
-            return Stream.of(new ClassifiedProvider(type, classifier.isDeclared(type), Set.of(), List.of(), Set.of()));
+    private List<ClassifiedProvider> codeThatSerializes(Class<?> type) {
+        if (Runtimes.isOfPlatform(type)) {
+            return List.of(new ClassifiedProvider(type, classifier.isDeclared(type), Set.of(), List.of(), Set.of()));
         }
-        return codeOf(type).filter(code -> code.type() != type || EntityGraph.hasBehaviour(type));
+        return codeOf(type).stream()
+                .filter(code -> code.type() != type || EntityGraph.hasBehaviour(type))
+                .toList();
     }
 
-    private static Stream<Class<?>> classesOf(Object entity) {
-        return entity instanceof StreamingOutput || entity instanceof InputStream
-                ? Stream.empty()
-                : EntityGraph.classes(entity).stream();
-    }
-
-    private Stream<ClassifiedProvider> codeOf(Class<?> entityClass) {
-        return byEntity.computeIfAbsent(entityClass, this::ofEntity).stream();
+    private List<ClassifiedProvider> codeOf(Class<?> entityClass) {
+        return byEntity.computeIfAbsent(entityClass, this::ofEntity);
     }
 
     private static ClassifiedProvider unreadable(Object entity) {
@@ -161,15 +190,21 @@ public final class ProviderChain {
      * from the client in a replay, because the resource method does not run. Logs a warning once for each such class.
      */
     public boolean isOpaque(List<ClassifiedProvider> writing) {
-        List<ClassifiedProvider> opaque = Stream.concat(filters(), writing.stream())
-                .filter(provider -> provider.has(Trait.OPAQUE))
-                .toList();
-        opaque.forEach(provider -> classifier.reportOpaque(provider.type()));
-        return !opaque.isEmpty();
+        boolean isOpaque = hasFilter(Trait.OPAQUE);
+        if (isOpaque) {
+            reportOpaque();
+        }
+        for (ClassifiedProvider writer : writing) {
+            if (writer.has(Trait.OPAQUE)) {
+                classifier.reportOpaque(writer.type());
+                isOpaque = true;
+            }
+        }
+        return isOpaque;
     }
 
     private List<ClassifiedProvider> ofEntity(Class<?> type) {
-        if (Runtimes.isOfPlatform(type.getName())) {
+        if (Runtimes.isOfPlatform(type)) {
             return List.of();
         }
         Set<String> called =

@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 import jakarta.json.JsonValue;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.MessageBodyWriter;
 import jakarta.ws.rs.ext.Providers;
 
@@ -28,6 +30,7 @@ import io.idempotent.spi.Bytes;
  */
 record EntityWriter(
         Providers providers, Optional<DirectWriters> direct, Resource resource, JacksonViews views, int maxBody) {
+    private static final Map<Class<?>, Boolean> IS_OF_RUNTIME = new ConcurrentHashMap<>();
 
     /**
      * A class for which no specific message body writer exists. It is used as a probe: a writer that accepts this class
@@ -45,11 +48,16 @@ record EntityWriter(
                 providers.getMessageBodyWriter(entityClass, type, resource.annotations(), mediaType));
     }
 
+    /** Returns the status and headers that the runtime's own annotations on the resource method set, if it has any. */
+    Optional<Response> annotatedHead(int usualStatus) {
+        return direct.flatMap(runtime -> runtime.annotatedHead(usualStatus, resource.method()));
+    }
+
     /** Returns whether the runtime has a writer for the entity, and that writer is not one of the application's. */
     boolean isWrittenByRuntime(Object entity, Type type, MediaType mediaType) {
         try {
             return find(entity, type, mediaType)
-                    .filter(writer -> Runtimes.isOfPlatform(writer.getClass().getName()))
+                    .filter(writer -> Runtimes.isOfPlatform(writer.getClass()))
                     .isPresent();
         } catch (RuntimeException needsItsRequest) {
             return false;
@@ -89,7 +97,11 @@ record EntityWriter(
      * constructor.
      */
     private static boolean isOfRuntime(Object writer) {
-        return Runtimes.applicationClasses(writer.getClass()).allMatch(type -> type.getDeclaredMethods().length == 0);
+        return IS_OF_RUNTIME.computeIfAbsent(writer.getClass(), EntityWriter::hasNoApplicationMethods);
+    }
+
+    private static boolean hasNoApplicationMethods(Class<?> writer) {
+        return Runtimes.applicationClasses(writer).allMatch(type -> type.getDeclaredMethods().length == 0);
     }
 
     private boolean leavesWhole(Object entity, MessageBodyWriter<?> writer, MediaType mediaType) {

@@ -10,14 +10,15 @@ import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import jakarta.ws.rs.HttpMethod;
@@ -37,6 +38,7 @@ public final class Resource {
 
     private final Method method;
     private final Class<?> type;
+    private final List<Method> declarations;
     private final Annotation[] annotations;
     private final List<MediaType> produced;
     private final boolean isAsynchronous;
@@ -44,6 +46,9 @@ public final class Resource {
     private Resource(Method method, Class<?> type) {
         this.method = method;
         this.type = type;
+        this.declarations = hierarchy(type)
+                .flatMap(owner -> declared(owner, method).stream())
+                .toList();
         Set<Class<?>> seen = new HashSet<>();
         this.annotations = Stream.concat(Stream.of(method), declarations())
                 .flatMap(declared -> Arrays.stream(declared.getAnnotations()))
@@ -95,7 +100,7 @@ public final class Resource {
      * @return the declarations in classes, the most specific first, and then those in interfaces
      */
     public Stream<Method> declarations() {
-        return hierarchy(type).flatMap(owner -> declared(owner, method).stream());
+        return declarations.stream();
     }
 
     /**
@@ -246,21 +251,41 @@ public final class Resource {
      * @return concrete types, at least one
      */
     List<MediaType> types(List<MediaType> acceptable, StoredResponse.Entity entity) {
-        List<MediaType> accepted = acceptable.stream()
-                .filter(type -> quality(type) > 0)
-                .filter(type -> produced.isEmpty() || produced.stream().anyMatch(type::isCompatible))
-                .toList();
-        double best = accepted.stream().mapToDouble(Resource::quality).max().orElse(0);
-        List<MediaType> types = accepted.stream()
-                .filter(type -> quality(type) == best)
-                .flatMap(type -> produced.isEmpty()
-                        ? Stream.of(type)
-                        : produced.stream().filter(type::isCompatible).map(own -> isConcrete(own) ? own : type))
-                .filter(Resource::isConcrete)
-                .map(Resource::withoutQuality)
-                .distinct()
-                .toList();
+        List<MediaType> types = new ArrayList<>();
+        double bestQuality = 0;
+        for (MediaType accepted : acceptable) {
+            double quality = quality(accepted);
+            List<MediaType> offered = offeredFor(accepted);
+            if (offered.isEmpty() || !(quality > 0 && quality >= bestQuality)) {
+                continue;
+            }
+            if (quality > bestQuality) {
+                bestQuality = quality;
+                types.clear();
+            }
+            offered.forEach(type -> addIfConcreteAndNew(withoutQuality(type), types));
+        }
         return types.isEmpty() ? List.of(usual(entity)) : types;
+    }
+
+    /** Returns the types that the method can produce for one type that the client accepts. They may have wildcards. */
+    private List<MediaType> offeredFor(MediaType accepted) {
+        if (produced.isEmpty()) {
+            return List.of(accepted);
+        }
+        List<MediaType> offered = new ArrayList<>();
+        for (MediaType own : produced) {
+            if (accepted.isCompatible(own)) {
+                offered.add(isConcrete(own) ? own : accepted);
+            }
+        }
+        return offered;
+    }
+
+    private static void addIfConcreteAndNew(MediaType type, List<MediaType> types) {
+        if (isConcrete(type) && !types.contains(type)) {
+            types.add(type);
+        }
     }
 
     static MediaType usual(StoredResponse.Entity entity) {
@@ -276,15 +301,16 @@ public final class Resource {
     }
 
     private static MediaType withoutQuality(MediaType type) {
-        Map<String, String> parameters = type.getParameters().entrySet().stream()
-                .filter(parameter -> !Set.of("q", "qs").contains(parameter.getKey()))
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        Map<String, String> parameters = new HashMap<>(type.getParameters());
+        parameters.remove("q");
+        parameters.remove("qs");
         return new MediaType(type.getType(), type.getSubtype(), parameters);
     }
 
     private static double quality(MediaType type) {
+        String quality = type.getParameters().get("q");
         try {
-            return Double.parseDouble(type.getParameters().getOrDefault("q", "1"));
+            return quality == null ? 1 : Double.parseDouble(quality);
         } catch (NumberFormatException noNumber) {
             return 1;
         }
@@ -295,13 +321,16 @@ public final class Resource {
      * a supertype.
      */
     private List<MediaType> produced() {
-        return Stream.concat(declarations(), hierarchy(type).map(AnnotatedElement.class::cast))
-                .flatMap(place -> Optional.ofNullable(place.getAnnotation(Produces.class)).stream())
-                .findFirst()
-                .map(found -> Arrays.stream(found.value())
-                        .flatMap(value -> Arrays.stream(value.split(",")))
-                        .map(MediaType::valueOf)
-                        .toList())
-                .orElse(List.of());
+        Stream<AnnotatedElement> places = Stream.concat(declarations(), hierarchy(type));
+        Optional<Produces> closest = places.map(place -> place.getAnnotation(Produces.class))
+                .filter(Objects::nonNull)
+                .findFirst();
+        if (closest.isEmpty()) {
+            return List.of();
+        }
+        return Arrays.stream(closest.get().value())
+                .flatMap(value -> Arrays.stream(value.split(",")))
+                .map(MediaType::valueOf)
+                .toList();
     }
 }

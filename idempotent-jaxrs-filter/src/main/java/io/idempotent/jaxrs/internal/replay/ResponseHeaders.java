@@ -4,15 +4,14 @@ package io.idempotent.jaxrs.internal.replay;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import jakarta.ws.rs.ext.RuntimeDelegate;
 
@@ -110,8 +109,11 @@ final class ResponseHeaders {
      */
     static Map<String, List<String>> texts(Map<String, List<Object>> headers) {
         Map<String, List<String>> texts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        headers.forEach((name, values) ->
-                texts.put(name, values.stream().map(ResponseHeaders::text).toList()));
+        headers.forEach((name, values) -> {
+            List<String> lines = new ArrayList<>(values.size());
+            values.forEach(value -> lines.add(text(value)));
+            texts.put(name, lines);
+        });
         return texts;
     }
 
@@ -120,16 +122,17 @@ final class ResponseHeaders {
         if (value == null) {
             return "";
         }
-        return Optional.ofNullable(RuntimeDelegate.getInstance().createHeaderDelegate((Class<Object>) value.getClass()))
-                .map(delegate -> delegate.toString(value))
-                .orElseGet(value::toString);
+        RuntimeDelegate.HeaderDelegate<Object> delegate =
+                RuntimeDelegate.getInstance().createHeaderDelegate((Class<Object>) value.getClass());
+        String formatted = delegate == null ? null : delegate.toString(value);
+        return formatted == null ? value.toString() : formatted;
     }
 
     /** Returns only the headers that describe the body or its location, such as {@code ETag}. */
     static Map<String, List<Object>> ofBody(Map<String, List<Object>> headers) {
-        return headers.entrySet().stream()
-                .filter(header -> isOfBody(header.getKey()))
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        Map<String, List<Object>> ofBody = new HashMap<>(headers);
+        ofBody.keySet().removeIf(name -> !isOfBody(name));
+        return ofBody;
     }
 
     /** Returns the headers in {@code now} that are missing from {@code before} or have another value there. */
@@ -147,11 +150,13 @@ final class ResponseHeaders {
     }
 
     static List<StoredResponse.Header> storable(Map<String, List<String>> all) {
-        return all.entrySet().stream()
-                .filter(header -> isStored(header.getKey()))
-                .flatMap(header ->
-                        header.getValue().stream().map(value -> StoredResponse.Header.sent(header.getKey(), value)))
-                .toList();
+        List<StoredResponse.Header> storable = new ArrayList<>();
+        all.forEach((name, values) -> {
+            if (isStored(name)) {
+                values.forEach(value -> storable.add(StoredResponse.Header.sent(name, value)));
+            }
+        });
+        return storable;
     }
 
     static String names(Map<String, ?> headers) {
@@ -204,15 +209,22 @@ final class ResponseHeaders {
     static boolean reduceTo(Map<String, List<Object>> headers, StoredResponse sent, Set<String> own) {
         List<StoredResponse.Header> rebuilt = storable(texts(headers));
         String sentNames = sent.note(StoredResponse.SENT_HEADERS).orElse("");
-        List<String> different = Stream.concat(own.stream(), nameSet(headers).stream())
-                .filter(name -> isStored(name) && !isOfTransfer(name))
-                .filter(name ->
-                        !(lists(sentNames, name) && values(sent.headers(), name).isEmpty()))
-                .filter(name -> !values(rebuilt, name).equals(values(sent.headers(), name)))
-                .toList();
-        List.copyOf(headers.keySet()).stream()
-                .filter(name -> different.contains(name.toLowerCase(Locale.ROOT)))
-                .forEach(headers::remove);
+        Set<String> names = new HashSet<>(own);
+        names.addAll(nameSet(headers));
+        Set<String> different = new HashSet<>();
+        for (String name : names) {
+            List<String> sentValues = values(sent.headers(), name);
+            boolean isSentButNotStored = lists(sentNames, name) && sentValues.isEmpty();
+            boolean isCompared = isStored(name) && !isOfTransfer(name) && !isSentButNotStored;
+            if (isCompared && !values(rebuilt, name).equals(sentValues)) {
+                different.add(name);
+            }
+        }
+        for (String name : List.copyOf(headers.keySet())) {
+            if (different.contains(name.toLowerCase(Locale.ROOT))) {
+                headers.remove(name);
+            }
+        }
         return different.stream().noneMatch(name -> own.contains(name) || isOfBody(name));
     }
 

@@ -27,6 +27,7 @@ import io.idempotent.jaxrs.internal.platform.Quarkus;
 import io.idempotent.jaxrs.internal.provider.ClassifiedProvider;
 import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
 import io.idempotent.jaxrs.internal.provider.EntityGraph;
+import io.idempotent.jaxrs.internal.provider.InspectedEntity;
 import io.idempotent.jaxrs.internal.provider.ProviderChain;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Code;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Filtering;
@@ -83,7 +84,8 @@ final class ResponsePath {
         if (isEmpty(outcome)) {
             return ofNothing();
         }
-        List<ClassifiedProvider> writing = writing(outcome);
+        Optional<InspectedEntity> entity = inspected(outcome);
+        List<ClassifiedProvider> writing = writing(outcome, entity);
         Filtering filtering = filtering(outcome, writing);
         boolean isBodySeen = isBodySeenByFilter()
                 || writing.stream().anyMatch(code -> outcome instanceof Throwable || mayKnowCaller(code));
@@ -91,14 +93,12 @@ final class ResponsePath {
             return new ResponseTraits(filtering, Code.NONE, Code.NONE, isBodySeen);
         }
         Code providers = code(providers(outcome));
-        Object entity = outcome instanceof Throwable ? null : entity(outcome);
-        // Finding the application's classes inside the entity takes time, so skip it unless ReplayPolicy needs them. It
-        // does if any caller can send the key, because a getter may return other data for another caller. It also does
-        // if all providers are declared with @RepeatableProvider, because the entity's classes then decide whether the
-        // sent response must be stored.
+        // ReplayPolicy needs the application's classes inside the entity if any caller can send the key, because a
+        // getter may return other data for another caller. It also does if all providers are declared with
+        // @RepeatableProvider, because the entity's classes then decide whether the sent response must be stored.
         boolean isAsked = policy.sharesKeys() || providers == Code.DECLARED;
-        return new ResponseTraits(
-                filtering, providers, entity != null && isAsked ? code(chain.codeIn(entity)) : Code.NONE, isBodySeen);
+        Code inEntity = isAsked && entity.isPresent() ? code(chain.codeIn(entity.get())) : Code.NONE;
+        return new ResponseTraits(filtering, providers, inEntity, isBodySeen);
     }
 
     boolean isBodySeenByFilter() {
@@ -157,7 +157,10 @@ final class ResponsePath {
      */
     List<String> undeclared(Optional<Object> outcome) {
         Stream<ClassifiedProvider> ofOutcome = outcome.stream()
-                .flatMap(value -> (value instanceof Throwable ? writing(value) : chain.codeIn(value)).stream());
+                .flatMap(value -> (value instanceof Throwable
+                                ? writing(value)
+                                : chain.codeIn(new InspectedEntity(value)))
+                        .stream());
         Stream<ClassifiedProvider> ofMethod = outcome.filter(value -> !(value instanceof Throwable))
                 .map(entity -> providers(entity).stream())
                 .orElseGet(chain::filters);
@@ -188,9 +191,7 @@ final class ResponsePath {
             // No provider seems to read state that the method sets. But a provider may read the request's headers. If
             // those were changed while the method ran, a replay lacks that change, and the provider may behave
             // differently.
-            return chain.all().findAny().isEmpty() || headers.equals(headersOf(request))
-                    ? repeatable
-                    : Filtering.OPAQUE;
+            return !chain.hasProviders() || headers.equals(headersOf(request)) ? repeatable : Filtering.OPAQUE;
         }
         // Storing the result would run the serializer before the commit, and sending the response would run it again. A
         // serializer that changes state, for example by clearing a flag, must run only once, because its second run
@@ -227,7 +228,7 @@ final class ResponsePath {
     }
 
     boolean mayWrapStream() {
-        return policy.isExact() ? chain.filters().findAny().isPresent() : chain.hasFilter(Trait.WRAPS_STREAM);
+        return policy.isExact() ? chain.hasFilters() : chain.hasFilter(Trait.WRAPS_STREAM);
     }
 
     boolean needsThread(@Nullable Object outcome) {
@@ -250,14 +251,24 @@ final class ResponsePath {
         return entity instanceof GenericEntity<?> generic ? generic.getEntity() : entity;
     }
 
+    /** Returns the entity of a result. An exception has none, because only its mapper will create one. */
+    private static Optional<InspectedEntity> inspected(Object outcome) {
+        Object entity = outcome instanceof Throwable ? null : entity(outcome);
+        return Optional.ofNullable(entity).map(InspectedEntity::new);
+    }
+
     private List<ClassifiedProvider> writing(Object outcome) {
+        return writing(outcome, inspected(outcome));
+    }
+
+    private List<ClassifiedProvider> writing(Object outcome, Optional<InspectedEntity> entity) {
         if (outcome instanceof Throwable thrown) {
             return pipeline.mapper(thrown)
                     .map(chain::mapping)
                     .orElseGet(() -> chain.writers().toList());
         }
-        Object entity = entity(outcome);
-        List<ClassifiedProvider> candidates = entity == null ? List.of() : chain.writing(entity, types(outcome));
+        List<ClassifiedProvider> candidates =
+                entity.isEmpty() ? List.of() : chain.writing(entity.get(), types(outcome));
         // A writer can decline an entity that its signature accepts, so ask the runtime which writer it would choose.
         // That choice is not final if a filter can change the entity or its media type.
         boolean isDeclined = candidates.stream().anyMatch(ClassifiedProvider::isBodyWriter)

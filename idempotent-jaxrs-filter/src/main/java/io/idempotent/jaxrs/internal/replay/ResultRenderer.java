@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.replay;
 
-import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
@@ -17,11 +16,11 @@ import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 
-import io.idempotent.jaxrs.internal.platform.DirectWriters;
 import io.idempotent.jaxrs.internal.platform.Quarkus;
 import io.idempotent.jaxrs.internal.platform.Runtimes;
 import io.idempotent.jaxrs.internal.provider.ClassifiedProvider.Trait;
 import io.idempotent.jaxrs.internal.provider.EntityGraph;
+import io.idempotent.jaxrs.internal.provider.InspectedEntity;
 import io.idempotent.jaxrs.internal.provider.ProviderChain;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Draft;
 import io.idempotent.spi.AnswerFormat;
@@ -103,12 +102,12 @@ record ResultRenderer(
      * method can replace the usual status and add headers.
      */
     private StoredResponse head(int usualStatus) {
-        Optional<DirectWriters> direct = writing.map(Writing::writer).flatMap(EntityWriter::direct);
-        if (direct.isEmpty()) {
+        Optional<Response> annotated =
+                writing.flatMap(runtime -> runtime.writer().annotatedHead(usualStatus));
+        if (annotated.isEmpty()) {
             return StoredResponse.withoutBody(usualStatus, null, List.of());
         }
-        Method method = writing.orElseThrow().writer().resource().method();
-        Response head = direct.get().head(usualStatus, method);
+        Response head = annotated.get();
         return StoredResponse.withoutBody(head.getStatus(), null, ResponseHeaders.storable(head.getStringHeaders()));
     }
 
@@ -312,9 +311,12 @@ record ResultRenderer(
      * then control what the serializer writes, so a replay must serialize the entity again after the filters.
      */
     private boolean isPreparedByFilter(Source source) {
-        return hasFilter(Trait.READS_STATE)
-                && writing.orElseThrow().chain().writing(source.entity(), List.of()).stream()
-                        .anyMatch(writer -> writer.has(Trait.READS_STATE));
+        if (!hasFilter(Trait.READS_STATE)) {
+            return false;
+        }
+        ProviderChain chain = writing.orElseThrow().chain();
+        return chain.writing(new InspectedEntity(source.entity()), List.of()).stream()
+                .anyMatch(writer -> writer.has(Trait.READS_STATE));
     }
 
     private boolean isWritable(Source source, MediaType type) {

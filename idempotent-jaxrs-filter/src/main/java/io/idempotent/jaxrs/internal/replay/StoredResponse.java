@@ -17,13 +17,13 @@ import java.nio.charset.UnsupportedCharsetException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
@@ -94,6 +94,10 @@ public record StoredResponse(
      * Matches the characters that people write in URLs, but that {@link URI} rejects unless they are percent-encoded.
      */
     private static final Pattern NOT_IN_URLS = Pattern.compile("[ \"<>\\\\^`{|}]");
+
+    private static final Pattern PARAMETERS = Pattern.compile(" *;.*");
+
+    private static final Pattern JSON_TYPE = Pattern.compile(".*[/+]json *");
 
     private static final String TOKEN_MARKS = "!#$%&'*+-.^_`|~";
 
@@ -197,7 +201,7 @@ public record StoredResponse(
     }
 
     private static String withoutParameters(Type type) {
-        return type.text().replaceAll(" *;.*", "").toLowerCase(Locale.ROOT);
+        return PARAMETERS.matcher(type.text()).replaceAll("").toLowerCase(Locale.ROOT);
     }
 
     /** Returns the charset of a content type, or UTF-8 if the type has none or an unknown one. */
@@ -225,15 +229,10 @@ public record StoredResponse(
                 .map(values -> new Type(values.get(0), false))
                 .filter(named ->
                         type.filter(given -> given.text().equals(named.text())).isEmpty());
-        Stream<Header> others = headers.stream().filter(header -> !written.containsKey(header.name()));
-        return new StoredResponse(
-                status,
-                completed.or(() -> type),
-                Stream.concat(others, ResponseHeaders.storable(written).stream())
-                        .toList(),
-                entity,
-                body,
-                isFinished);
+        List<Header> all = new ArrayList<>(headers);
+        all.removeIf(header -> written.containsKey(header.name()));
+        all.addAll(ResponseHeaders.storable(written));
+        return new StoredResponse(status, completed.or(() -> type), all, entity, body, isFinished);
     }
 
     static String tagOf(String requirement) {
@@ -253,14 +252,9 @@ public record StoredResponse(
     }
 
     StoredResponse noting(String name, String value) {
-        return new StoredResponse(
-                status,
-                type,
-                Stream.concat(headers.stream(), Stream.of(new Header(name, value)))
-                        .toList(),
-                entity,
-                body,
-                isFinished);
+        List<Header> all = new ArrayList<>(headers);
+        all.add(new Header(name, value));
+        return new StoredResponse(status, type, all, entity, body, isFinished);
     }
 
     StoredResponse withBody(Bytes content) {
@@ -268,18 +262,15 @@ public record StoredResponse(
     }
 
     StoredResponse without(String note) {
-        return new StoredResponse(
-                status,
-                type,
-                headers.stream().filter(header -> !header.name().equals(note)).toList(),
-                entity,
-                body,
-                isFinished);
+        List<Header> others = new ArrayList<>(headers);
+        others.removeIf(header -> header.name().equals(note));
+        return new StoredResponse(status, type, others, entity, body, isFinished);
     }
 
     boolean isJson() {
         return entity == Entity.OBJECT
-                && type.filter(named -> withoutParameters(named).matches(".*[/+]json *"))
+                && type.filter(named ->
+                                JSON_TYPE.matcher(withoutParameters(named)).matches())
                         .isPresent();
     }
 
@@ -288,10 +279,12 @@ public record StoredResponse(
     }
 
     Optional<String> note(String name) {
-        return headers.stream()
-                .filter(header -> header.name().equals(name))
-                .map(Header::value)
-                .findFirst();
+        for (Header header : headers) {
+            if (header.name().equals(name)) {
+                return Optional.of(header.value());
+            }
+        }
+        return Optional.empty();
     }
 
     StoredResponse finished() {

@@ -110,7 +110,7 @@ final class WireCopy {
     static Optional<Bytes> decoded(Bytes body, Map<String, List<Object>> headers, int limit) {
         String encoding =
                 String.join(",", ResponseHeaders.texts(headers).getOrDefault(HttpHeaders.CONTENT_ENCODING, List.of()));
-        if (!encoding.matches("gzip|deflate")) {
+        if (!encoding.equals("gzip") && !encoding.equals("deflate")) {
             return Optional.empty();
         }
         InputStream packed = new ByteArrayInputStream(body.toArray());

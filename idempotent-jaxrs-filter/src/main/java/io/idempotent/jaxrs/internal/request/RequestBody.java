@@ -11,8 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -49,6 +51,8 @@ public final class RequestBody {
      * reading failed.
      */
     private static final String BODY_PROPERTY = "io.idempotent.body";
+
+    private static final Map<Class<?>, Boolean> MAY_HAVE_FORM_FIELDS = new ConcurrentHashMap<>();
 
     private RequestBody() {}
 
@@ -171,12 +175,16 @@ public final class RequestBody {
                 .flatMap(declared -> Arrays.stream(declared.getParameters()))
                 .filter(parameter -> parameter.isAnnotationPresent(BeanParam.class))
                 .map(Parameter::getType);
-        boolean hasFormInBean = parameterBeans
-                .flatMap(Resource::hierarchy)
+        boolean hasFormInBean = parameterBeans.anyMatch(
+                bean -> MAY_HAVE_FORM_FIELDS.computeIfAbsent(bean, RequestBody::mayHaveFormFields));
+        return hasFormInBean ? Set.of(FormParam.class, BeanParam.class) : Set.of(FormParam.class);
+    }
+
+    private static boolean mayHaveFormFields(Class<?> parameterBean) {
+        return Resource.hierarchy(parameterBean)
                 .flatMap(RequestBody::injectionPoints)
                 .anyMatch(point ->
                         point.isAnnotationPresent(FormParam.class) || point.isAnnotationPresent(BeanParam.class));
-        return hasFormInBean ? Set.of(FormParam.class, BeanParam.class) : Set.of(FormParam.class);
     }
 
     private static Stream<AnnotatedElement> injectionPoints(Class<?> type) {
