@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +80,23 @@ public final class DeclaredTypes {
     /** Returns a class and its superclasses except {@code Object}, with the nearest first. */
     public static List<Class<?>> superclasses(Class<?> type) {
         return hierarchy(type).stream().filter(each -> !each.isInterface()).toList();
+    }
+
+    /** Returns the {@link #methods} of each type in a class's {@link #hierarchy}, those of nearer types first. */
+    public static Stream<Method> methodsInHierarchy(Class<?> type) {
+        return hierarchy(type).stream().flatMap(each -> methods(each).stream());
+    }
+
+    /** Returns the {@link #fields} of a class and of its {@link #superclasses}, those of nearer classes first. */
+    public static Stream<Field> fieldsWithInherited(Class<?> type) {
+        return superclasses(type).stream().flatMap(each -> fields(each).stream());
+    }
+
+    /** Returns the {@link #fields} of a class and of its superclasses, up to the first class of the JDK. */
+    public static Stream<Field> fieldsBelowJdk(Class<?> type) {
+        return superclasses(type).stream()
+                .takeWhile(each -> !JdkClasses.contains(each))
+                .flatMap(each -> fields(each).stream());
     }
 
     /**
