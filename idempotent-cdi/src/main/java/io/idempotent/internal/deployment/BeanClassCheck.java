@@ -80,8 +80,7 @@ public final class BeanClassCheck {
     }
 
     private static List<Method> methodsOf(Class<?> type) {
-        return DeclaredTypes.hierarchy(type).stream()
-                .flatMap(each -> DeclaredTypes.methods(each).stream())
+        return DeclaredTypes.methodsInHierarchy(type)
                 .filter(method -> Modifier.isPublic(method.getModifiers()) && !Modifier.isStatic(method.getModifiers()))
                 .toList();
     }
@@ -127,8 +126,7 @@ public final class BeanClassCheck {
      * application.
      */
     public static List<BeanMethod> idempotentMethods(Class<?> beanClass) {
-        return DeclaredTypes.hierarchy(beanClass).stream()
-                .flatMap(type -> DeclaredTypes.methods(type).stream())
+        return DeclaredTypes.methodsInHierarchy(beanClass)
                 .filter(method -> isIdempotent(method, beanClass))
                 .map(method -> new BeanMethod(method, beanClass))
                 .toList();

@@ -4,6 +4,7 @@ package io.idempotent.internal.deployment;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,13 +56,15 @@ final class CheckedExceptionCheck {
         List<Class<?>> declared = Stream.of(method.rollbackOn(), rules.dontRollbackOn(), definition.replayOn())
                 .<Class<?>>flatMap(List::stream)
                 .toList();
+        Predicate<Class<?>> isListed = type -> declared.stream().anyMatch(listed -> listed.isAssignableFrom(type));
+        Predicate<Class<?>> isRolledBackByLibrary =
+                type -> rollback.onInfrastructure() && mayOwnTransaction && TransactionRules.isInfrastructure(type);
+        Predicate<Class<?>> isApplicationException =
+                type -> method.isEjb() && rules.applicationExceptions().declares(type);
+        Predicate<Class<?>> hasRule = isListed.or(isRolledBackByLibrary).or(isApplicationException);
         String undeclared = Arrays.stream(method.method().getExceptionTypes())
                 .filter(TransactionRules::isChecked)
-                .filter(type -> declared.stream().noneMatch(listed -> listed.isAssignableFrom(type)))
-                .filter(type ->
-                        !(rollback.onInfrastructure() && mayOwnTransaction && TransactionRules.isInfrastructure(type)))
-                .filter(type ->
-                        !(method.isEjb() && rules.applicationExceptions().declares(type)))
+                .filter(hasRule.negate())
                 .map(Class::getName)
                 .collect(Collectors.joining(", "));
         check.warnIf(

@@ -33,13 +33,14 @@ final class ContextHolders {
 
     private static boolean declaresContext(Class<?> type) {
         try {
-            return DeclaredTypes.fields(type).stream()
-                            .map(Field::getGenericType)
-                            .anyMatch(ContextHolders::isContext)
-                    || Stream.<Executable>concat(
-                                    Arrays.stream(type.getDeclaredConstructors()), DeclaredTypes.methods(type).stream())
-                            .flatMap(executable -> Arrays.stream(executable.getGenericParameterTypes()))
-                            .anyMatch(ContextHolders::isContext);
+            if (DeclaredTypes.fields(type).stream().map(Field::getGenericType).anyMatch(ContextHolders::isContext)) {
+                return true;
+            }
+            Stream<Executable> executables =
+                    Stream.concat(Arrays.stream(type.getDeclaredConstructors()), DeclaredTypes.methods(type).stream());
+            return executables
+                    .flatMap(executable -> Arrays.stream(executable.getGenericParameterTypes()))
+                    .anyMatch(ContextHolders::isContext);
         } catch (LinkageError | TypeNotPresentException | MalformedParameterizedTypeException optionalDependency) {
             return DeclaredTypes.fields(type).stream().map(Field::getType).anyMatch(ContextHolders::isContext);
         }

@@ -4,7 +4,9 @@ package io.idempotent.internal.deployment;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -25,21 +27,31 @@ public final class DatasourceDeclarations {
      * the bean's class, of its superclasses, and of its interfaces. In each place an override replaces the annotation.
      */
     public static Optional<DeclaredDatasource> of(BeanMethod method) {
-        Optional<String> ofMethod = Binding.find(method.method(), method.beanClass()).stream()
-                .flatMap(binding -> Overrides.methodPrefixes(method.method(), binding).stream())
-                .flatMap(prefix -> override(prefix).stream())
-                .findFirst()
-                .or(() -> Stream.concat(Stream.of(method.method()), method.declarations())
-                        .flatMap(declaration -> annotated(declaration, new HashSet<>()).stream())
-                        .findFirst());
-        return ofMethod.map(name -> new DeclaredDatasource(name, false))
-                .or(() -> DeclaredTypes.hierarchy(method.beanClass()).stream()
-                        .flatMap(type ->
-                                override(Overrides.classPrefix(type))
-                                        .or(() -> annotated(type, new HashSet<>()))
-                                        .stream())
-                        .findFirst()
-                        .map(name -> new DeclaredDatasource(name, true)));
+        Optional<String> ofMethod = overrideOfMethod(method).or(() -> annotationOfMethod(method));
+        if (ofMethod.isPresent()) {
+            return Optional.of(new DeclaredDatasource(ofMethod.get(), false));
+        }
+        for (Class<?> type : DeclaredTypes.hierarchy(method.beanClass())) {
+            Optional<String> ofClass = override(Overrides.classPrefix(type)).or(() -> annotated(type, new HashSet<>()));
+            if (ofClass.isPresent()) {
+                return Optional.of(new DeclaredDatasource(ofClass.get(), true));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<String> overrideOfMethod(BeanMethod method) {
+        List<String> prefixes = Binding.find(method.method(), method.beanClass())
+                .map(binding -> Overrides.methodPrefixes(method.method(), binding))
+                .orElse(List.of());
+        return prefixes.stream().flatMap(prefix -> override(prefix).stream()).findFirst();
+    }
+
+    private static Optional<String> annotationOfMethod(BeanMethod method) {
+        Stream<Method> declarations = Stream.concat(Stream.of(method.method()), method.declarations());
+        return declarations
+                .flatMap(declaration -> annotated(declaration, new HashSet<>()).stream())
+                .findFirst();
     }
 
     private static Optional<String> override(String prefix) {

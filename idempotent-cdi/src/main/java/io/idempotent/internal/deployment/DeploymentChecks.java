@@ -207,6 +207,9 @@ public class DeploymentChecks implements BuildCompatibleExtension {
         Set<Problem> warnings = new LinkedHashSet<>();
         ClassChecks checks = new ClassChecks(idempotent, interceptors, Quarkus.isArc(components), warnings::add);
         loadedClasses().forEach(beanClass -> classErrors.put(beanClass, checks.errors(beanClass)));
+        Stream<String> beansAndInterceptors =
+                Stream.concat(beanClasses.stream(), interceptors.stream().map(EnabledInterceptor::name));
+        boolean injectsContext = beansAndInterceptors.anyMatch(ContextHolders::holdsContext);
         components
                 .addBean(beanClass(components, IdempotentClasses.class))
                 .type(IdempotentClasses.class)
@@ -214,12 +217,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
                 .withParam(IdempotentClasses.NAMES, idempotent.toArray(String[]::new))
                 .withParam(IdempotentClasses.WARNINGS, IdempotentClasses.flattened(warnings))
                 .withParam(IdempotentClasses.PROVIDED, provided.toArray(String[]::new))
-                .withParam(
-                        IdempotentClasses.INJECTS_CONTEXT,
-                        Stream.concat(
-                                        beanClasses.stream(),
-                                        interceptors.stream().map(EnabledInterceptor::name))
-                                .anyMatch(ContextHolders::holdsContext))
+                .withParam(IdempotentClasses.INJECTS_CONTEXT, injectsContext)
                 .createWith(IdempotentClasses.class);
     }
 

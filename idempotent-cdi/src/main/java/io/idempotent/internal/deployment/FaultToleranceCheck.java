@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.deployment;
 
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import jakarta.interceptor.Interceptor;
@@ -67,12 +68,14 @@ final class FaultToleranceCheck {
      */
     private static boolean has(BeanMethod method, String annotation) {
         String type = method.method().getDeclaringClass().getName();
-        return BeanMethod.annotations(method.method(), method.beanClass())
-                        .contains("org.eclipse.microprofile.faulttolerance." + annotation)
-                && Stream.of(type + "/" + method.method().getName() + "/", type + "/", "")
-                        .flatMap(prefix -> SettingsReader.value(prefix + annotation + "/enabled").stream())
-                        .findFirst()
-                        .filter("false"::equalsIgnoreCase)
-                        .isEmpty();
+        boolean isAnnotated = BeanMethod.annotations(method.method(), method.beanClass())
+                .contains("org.eclipse.microprofile.faulttolerance." + annotation);
+        if (!isAnnotated) {
+            return false;
+        }
+        Optional<String> enabled = Stream.of(type + "/" + method.method().getName() + "/", type + "/", "")
+                .flatMap(prefix -> SettingsReader.value(prefix + annotation + "/enabled").stream())
+                .findFirst();
+        return enabled.filter("false"::equalsIgnoreCase).isEmpty();
     }
 }

@@ -120,10 +120,13 @@ final class FireTimeCheck {
      * on to another method counts too.
      */
     private static boolean mayServeSeveralJobs(Method method) {
-        return Arrays.stream(method.getParameters())
-                        .noneMatch(parameter -> parameter.isAnnotationPresent(IdempotencyKey.class))
-                && Arrays.stream(method.getParameterTypes())
-                        .anyMatch(type -> callsInClassOf(method).anyMatch(called -> readsJob(called, type)));
+        boolean hasKeyParameter = Arrays.stream(method.getParameters())
+                .anyMatch(parameter -> parameter.isAnnotationPresent(IdempotencyKey.class));
+        if (hasKeyParameter) {
+            return false;
+        }
+        return Arrays.stream(method.getParameterTypes())
+                .anyMatch(type -> callsInClassOf(method).anyMatch(called -> readsJob(called, type)));
     }
 
     private static boolean readsJob(ClassFile.Signature called, Class<?> argument) {

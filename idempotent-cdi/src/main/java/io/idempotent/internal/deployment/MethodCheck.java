@@ -170,6 +170,9 @@ public final class MethodCheck {
     private void modifiers() {
         int modifiers = method.method().getModifiers();
         Class<?> beanClass = method.beanClass();
+        boolean isPackagePrivate = (modifiers & (Modifier.PUBLIC | Modifier.PROTECTED | Modifier.PRIVATE)) == 0;
+        boolean isOfAnotherPackage =
+                !method.method().getDeclaringClass().getPackageName().equals(beanClass.getPackageName());
         check.rejectIf(
                         Modifier.isPrivate(modifiers),
                         Message.PRIVATE_METHOD,
@@ -180,11 +183,7 @@ public final class MethodCheck {
                         Message.FINAL_METHOD,
                         "a final method cannot be intercepted; remove 'final'")
                 .rejectIf(
-                        (modifiers & (Modifier.PUBLIC | Modifier.PROTECTED | Modifier.PRIVATE)) == 0
-                                && !method.method()
-                                        .getDeclaringClass()
-                                        .getPackageName()
-                                        .equals(beanClass.getPackageName()),
+                        isPackagePrivate && isOfAnotherPackage,
                         Message.PACKAGE_PRIVATE_METHOD,
                         "a package-private method is not intercepted for a bean of another package, "
                                 + beanClass.getName() + "; make it protected or public");

@@ -3,10 +3,10 @@
 package io.idempotent.internal.deployment;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.settings.ByteOrderMarks;
@@ -80,9 +80,11 @@ public final class OverrideCheck {
     }
 
     private static Set<String> prefixes(List<BeanMethod> methods) {
-        return methods.stream()
-                .flatMap(each -> Binding.find(each.method(), each.beanClass()).stream()
-                        .flatMap(binding -> Overrides.prefixes(each.method(), binding).stream()))
-                .collect(Collectors.toSet());
+        Set<String> prefixes = new HashSet<>();
+        for (BeanMethod each : methods) {
+            Binding.find(each.method(), each.beanClass())
+                    .ifPresent(binding -> prefixes.addAll(Overrides.prefixes(each.method(), binding)));
+        }
+        return prefixes;
     }
 }

@@ -57,16 +57,17 @@ public final class ReachedCode {
      * {@link io.idempotent.spi.Attempts#codeOf}.
      */
     public static Map<Attempts.Member, Set<Attempts.Member>> byMethod(Class<?> type) {
-        return Optional.ofNullable(type.getClassLoader())
-                .flatMap(loader -> ClassFile.of(type.getName(), loader))
-                .stream()
-                .flatMap(file -> file.code().stream())
-                .collect(Collectors.toMap(
-                        code -> member(code.method()),
-                        code -> Stream.of(code.calls(), code.superCalls(), code.inspected())
-                                .flatMap(Set::stream)
-                                .map(ReachedCode::member)
-                                .collect(Collectors.toSet())));
+        Optional<ClassFile> file =
+                Optional.ofNullable(type.getClassLoader()).flatMap(loader -> ClassFile.of(type.getName(), loader));
+        List<ClassFile.Code> methods = file.map(ClassFile::code).orElse(List.of());
+        return methods.stream().collect(Collectors.toMap(code -> member(code.method()), ReachedCode::membersUsedBy));
+    }
+
+    private static Set<Attempts.Member> membersUsedBy(ClassFile.Code code) {
+        return Stream.of(code.calls(), code.superCalls(), code.inspected())
+                .flatMap(Set::stream)
+                .map(ReachedCode::member)
+                .collect(Collectors.toSet());
     }
 
     private static Attempts.Member member(ClassFile.Signature signature) {
@@ -93,11 +94,15 @@ public final class ReachedCode {
 
     /** Returns the code of the selected methods of an application class, including inherited methods. */
     private List<ClassFile.Code> code(String type, Predicate<String> methods) {
-        return Optional.of(type)
-                .filter(name -> isBelow(application, name))
-                .flatMap(name -> ClassFile.of(name, start.getClassLoader()))
-                .stream()
-                .flatMap(file -> Stream.concat(file.code().stream(), code(file.superclass(), methods).stream()))
+        if (!isBelow(application, type)) {
+            return List.of();
+        }
+        ClassFile file = ClassFile.of(type, start.getClassLoader()).orElse(null);
+        if (file == null) {
+            return List.of();
+        }
+        List<ClassFile.Code> inherited = code(file.superclass(), methods);
+        return Stream.concat(file.code().stream(), inherited.stream())
                 .filter(code -> methods.test(code.method().name()))
                 .toList();
     }

@@ -3,6 +3,7 @@
 package io.idempotent.internal.deployment;
 
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.security.Principal;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -44,12 +45,15 @@ public interface RetainedBeans {
     /** Returns whether all types that the given nested class injects are available at run time. */
     static boolean isLoadable(Class<?> declaration) {
         try {
-            return declaration.getName().equals(Core.class.getName())
-                    || DeclaredTypes.methods(declaration).stream()
-                            .flatMap(method -> Stream.of(method.getGenericParameterTypes()))
-                            .filter(ParameterizedType.class::isInstance)
-                            .map(instance -> ((ParameterizedType) instance).getActualTypeArguments()[0].getTypeName())
-                            .noneMatch(Quarkus::isBuildOnly);
+            if (declaration.getName().equals(Core.class.getName())) {
+                return true;
+            }
+            Stream<Type> parameters = DeclaredTypes.methods(declaration).stream()
+                    .flatMap(method -> Stream.of(method.getGenericParameterTypes()));
+            return parameters
+                    .filter(ParameterizedType.class::isInstance)
+                    .map(instance -> ((ParameterizedType) instance).getActualTypeArguments()[0].getTypeName())
+                    .noneMatch(Quarkus::isBuildOnly);
         } catch (TypeNotPresentException | LinkageError absent) {
             return false;
         }

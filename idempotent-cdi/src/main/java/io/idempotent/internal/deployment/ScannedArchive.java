@@ -6,6 +6,7 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.idempotent.internal.platform.WildFlyModules;
 import io.idempotent.internal.settings.Findings;
@@ -30,11 +31,15 @@ public final class ScannedArchive implements ArchiveContents {
                 new ArrayList<>(List.of(Thread.currentThread().getContextClassLoader()));
         archive.webModules().forEach(path -> WildFlyModules.loaderOf(path).ifPresent(modules::add));
         return archive.annotatedClasses().stream()
-                .flatMap(name -> modules.stream().flatMap(module -> Modules.load(name, module).stream()))
+                .flatMap(name -> loadFromEach(modules, name))
                 .distinct()
-                .filter(type -> !Modifier.isAbstract(type.getModifiers())
-                        && !BeanClassCheck.idempotentMethods(type).isEmpty())
+                .filter(type -> !Modifier.isAbstract(type.getModifiers()))
+                .filter(type -> !BeanClassCheck.idempotentMethods(type).isEmpty())
                 .toList();
+    }
+
+    private static Stream<Class<?>> loadFromEach(List<ClassLoader> modules, String className) {
+        return modules.stream().flatMap(module -> Modules.load(className, module).stream());
     }
 
     @Override

@@ -66,10 +66,14 @@ public final class SharedOperations {
         Map<String, List<BeanMethod>> byName =
                 methods.stream().collect(Collectors.groupingBy(SharedOperations::nameOf));
         return methods.stream()
-                .filter(method -> byName.getOrDefault(nameOf(method), List.of()).stream()
-                        .filter(other -> other.beanClass() != method.beanClass() && !other.isSame(method))
-                        .noneMatch(other -> isReplacedBy(other, method)))
+                .filter(method -> !isReplacedByAny(byName.getOrDefault(nameOf(method), List.of()), method))
                 .toList();
+    }
+
+    private boolean isReplacedByAny(List<BeanMethod> namesakes, BeanMethod method) {
+        return namesakes.stream()
+                .filter(other -> other.beanClass() != method.beanClass() && !other.isSame(method))
+                .anyMatch(other -> isReplacedBy(other, method));
     }
 
     private static String nameOf(BeanMethod method) {
@@ -118,12 +122,13 @@ public final class SharedOperations {
             // Check only the methods that take their key from the arguments. If the key comes from the HTTP request, a
             // duplicate must also have the same URL path. Two resources that share an operation name then cannot replay
             // each other's responses.
-            Binding.find(method.method(), method.beanClass())
-                    .filter(binding -> binding.annotation().type().isFromArguments())
-                    .map(binding -> List.<Object>of(method.method(), Definition.nameOf(method.method(), binding)))
-                    .ifPresent(operation -> operations
-                            .computeIfAbsent(operation, first -> new ArrayList<>())
-                            .add(method));
+            Binding binding = Binding.find(method.method(), method.beanClass()).orElse(null);
+            if (binding != null && binding.annotation().type().isFromArguments()) {
+                List<Object> operation = List.of(method.method(), Definition.nameOf(method.method(), binding));
+                operations
+                        .computeIfAbsent(operation, first -> new ArrayList<>())
+                        .add(method);
+            }
         }
         return operations.values().stream()
                 .filter(sharing -> sharing.size() > 1)
@@ -192,9 +197,14 @@ public final class SharedOperations {
     private Optional<Bean<?>> beanOf(BeanMethod method) {
         return components.beans().stream()
                 .filter(bean -> bean.getBeanClass() == method.beanClass())
-                .max(Comparator.comparingLong(bean -> bean.getTypes().stream()
-                        .filter(type -> DeclaredTypes.raw(type).isAssignableFrom(method.beanClass()))
-                        .count()));
+                .max(Comparator.comparingLong(bean -> countSupertypes(bean, method.beanClass())));
+    }
+
+    /** Counts those of the bean's types that the class extends or implements. */
+    private static long countSupertypes(Bean<?> bean, Class<?> beanClass) {
+        return bean.getTypes().stream()
+                .filter(type -> DeclaredTypes.raw(type).isAssignableFrom(beanClass))
+                .count();
     }
 
     /**
@@ -246,12 +256,15 @@ public final class SharedOperations {
         // Count only the classes that are annotated as beans, because bean-discovery-mode="all" makes every base class
         // a bean.
         long declared = active.stream()
-                .filter(method -> method.isEjb()
-                        || Arrays.stream(method.beanClass().getAnnotations())
-                                .map(Annotation::annotationType)
-                                .anyMatch(type -> container.isScope(type) || container.isStereotype(type)))
+                .filter(method -> method.isEjb() || hasScopeOrStereotype(method.beanClass()))
                 .count();
         return (injected > 0 ? injected : declared) == 1;
+    }
+
+    private boolean hasScopeOrStereotype(Class<?> beanClass) {
+        return Arrays.stream(beanClass.getAnnotations())
+                .map(Annotation::annotationType)
+                .anyMatch(type -> container.isScope(type) || container.isStereotype(type));
     }
 
     private boolean isInjected(Bean<?> bean) {

@@ -5,15 +5,17 @@ package io.idempotent.internal.deployment;
 import java.lang.annotation.Retention;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.build.compatible.spi.BuildCompatibleExtension;
 import jakarta.enterprise.inject.build.compatible.spi.ClassConfig;
 import jakarta.enterprise.inject.build.compatible.spi.Enhancement;
+import jakarta.enterprise.inject.build.compatible.spi.MethodConfig;
 import jakarta.enterprise.inject.build.compatible.spi.SkipIfPortableExtensionPresent;
+import jakarta.enterprise.inject.spi.AnnotatedConstructor;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
@@ -56,16 +58,22 @@ public class TransactionalResources implements Extension {
     }
 
     private static boolean allowsSubclass(AnnotatedType<?> type) {
+        Class<?> javaClass = type.getJavaClass();
+        if (Modifier.isFinal(javaClass.getModifiers()) || javaClass.isSealed()) {
+            return false;
+        }
         boolean hasInjectedConstructor =
                 type.getConstructors().stream().anyMatch(constructor -> constructor.isAnnotationPresent(Inject.class));
-        return !Modifier.isFinal(type.getJavaClass().getModifiers())
-                && !type.getJavaClass().isSealed()
-                && type.getConstructors().stream()
-                        .filter(constructor -> hasInjectedConstructor
-                                ? constructor.isAnnotationPresent(Inject.class)
-                                : constructor.getParameters().isEmpty())
-                        .noneMatch(constructor ->
-                                Modifier.isPrivate(constructor.getJavaMember().getModifiers()));
+        for (AnnotatedConstructor<?> constructor : type.getConstructors()) {
+            boolean isUsedByContainer = hasInjectedConstructor
+                    ? constructor.isAnnotationPresent(Inject.class)
+                    : constructor.getParameters().isEmpty();
+            if (isUsedByContainer
+                    && Modifier.isPrivate(constructor.getJavaMember().getModifiers())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**
@@ -97,13 +105,19 @@ public class TransactionalResources implements Extension {
             if (BeanMethod.annotations(type).contains(BeanMethod.TRANSACTIONAL)) {
                 config.addAnnotation(TransactionalResource.class);
             } else {
-                config.methods().stream()
-                        .filter(candidate -> methods.stream()
-                                .anyMatch(method -> matches(candidate.info(), method)
-                                        && BeanMethod.annotations(method).contains(BeanMethod.TRANSACTIONAL)))
-                        .filter(candidate -> !candidate.info().hasAnnotation(TransactionalResource.class))
-                        .forEach(candidate -> candidate.addAnnotation(TransactionalResource.class));
+                for (MethodConfig candidate : config.methods()) {
+                    if (isTransactionalAmong(methods, candidate.info())
+                            && !candidate.info().hasAnnotation(TransactionalResource.class)) {
+                        candidate.addAnnotation(TransactionalResource.class);
+                    }
+                }
             }
+        }
+
+        private static boolean isTransactionalAmong(List<Method> methods, MethodInfo candidate) {
+            return methods.stream()
+                    .filter(method -> matches(candidate, method))
+                    .anyMatch(method -> BeanMethod.annotations(method).contains(BeanMethod.TRANSACTIONAL));
         }
 
         /** An overload with the same modifiers matches, too. That is harmless, because it can be intercepted as well. */
@@ -124,13 +138,17 @@ public class TransactionalResources implements Extension {
             return List.of();
         }
         try {
-            return Stream.of(type.getMethods())
-                    .filter(method ->
-                            method.getDeclaringClass() != Object.class && !Modifier.isStatic(method.getModifiers()))
-                    .map(method -> new BeanMethod(method, type).resolveBridge())
-                    .filter(method -> method.transaction().isTransactional() && method.servesRequests())
-                    .map(BeanMethod::method)
-                    .toList();
+            List<Method> transactional = new ArrayList<>();
+            for (Method method : type.getMethods()) {
+                if (method.getDeclaringClass() == Object.class || Modifier.isStatic(method.getModifiers())) {
+                    continue;
+                }
+                BeanMethod resolved = new BeanMethod(method, type).resolveBridge();
+                if (resolved.transaction().isTransactional() && resolved.servesRequests()) {
+                    transactional.add(resolved.method());
+                }
+            }
+            return transactional;
         } catch (LinkageError | TypeNotPresentException missingDependency) {
             // No JAX-RS runtime can inspect this class either, so it is not a resource.
             return List.of();
