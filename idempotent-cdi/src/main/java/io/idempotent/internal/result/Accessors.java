@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
 
 import io.idempotent.internal.platform.Weaving;
 import io.idempotent.internal.types.DeclaredTypes;
-import io.idempotent.internal.types.JdkClasses;
 import io.idempotent.internal.types.Kotlin;
 import io.idempotent.internal.types.PerClass;
 import org.jspecify.annotations.Nullable;
@@ -40,13 +39,10 @@ final class Accessors {
                     && method.trySetAccessible())
             .toList());
 
-    private static final PerClass<List<Field>> ASSIGNABLE =
-            new PerClass<>(type -> DeclaredTypes.superclasses(type).stream()
-                    .takeWhile(each -> !JdkClasses.contains(each))
-                    .flatMap(each -> DeclaredTypes.fields(each).stream())
-                    .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.FINAL)) == 0
-                            && field.trySetAccessible())
-                    .toList());
+    private static final PerClass<List<Field>> ASSIGNABLE = new PerClass<>(type -> DeclaredTypes.fieldsBelowJdk(type)
+            .filter(field ->
+                    (field.getModifiers() & (Modifier.STATIC | Modifier.FINAL)) == 0 && field.trySetAccessible())
+            .toList());
 
     private Accessors() {}
 

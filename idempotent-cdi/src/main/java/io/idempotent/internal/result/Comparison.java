@@ -457,16 +457,18 @@ public final class Comparison {
      * {@link ResultFields} takes every transient {@code int} for a cached hash code and skips it.
      */
     private static List<Field> visibleTransients(Class<?> type) {
-        return DeclaredTypes.superclasses(type).stream()
-                .takeWhile(each -> !JdkClasses.contains(each))
-                .flatMap(each -> DeclaredTypes.fields(each).stream())
-                .filter(field -> Modifier.isTransient(field.getModifiers())
-                        && field.getType() == int.class
-                        && !Weaving.isWoven(field))
-                .filter(field ->
-                        Modifier.isPublic(field.getModifiers()) || getter(field).isPresent())
+        return DeclaredTypes.fieldsBelowJdk(type)
+                .filter(Comparison::isVisibleTransientInt)
                 .filter(Field::trySetAccessible)
                 .toList();
+    }
+
+    private static boolean isVisibleTransientInt(Field field) {
+        boolean isTransientInt = Modifier.isTransient(field.getModifiers()) && field.getType() == int.class;
+        if (!isTransientInt || Weaving.isWoven(field)) {
+            return false;
+        }
+        return Modifier.isPublic(field.getModifiers()) || getter(field).isPresent();
     }
 
     /**
@@ -483,9 +485,13 @@ public final class Comparison {
     /** Returns whether a field of the first object is null or zero, while the other object has a value there. */
     public static boolean lacks(Object object, Object other) {
         return Arrays.stream(state(object))
-                .filter(field ->
-                        Objects.equals(value(field, object), Array.get(Array.newInstance(field.getType(), 1), 0)))
+                .filter(field -> hasDefaultValue(field, object))
                 .anyMatch(field -> new Comparison().different(value(field, object), value(field, other)) != null);
+    }
+
+    /** Returns whether the field is null, zero or false, as an element of a new array is. */
+    private static boolean hasDefaultValue(Field field, Object object) {
+        return Objects.equals(value(field, object), Array.get(Array.newInstance(field.getType(), 1), 0));
     }
 
     /**

@@ -33,15 +33,19 @@ final class Constants {
 
     private Constants(Class<?> type) {
         this.type = type;
-        this.holders = JdkClasses.contains(type) || Enum.class.isAssignableFrom(type)
-                ? List.of()
-                : DeclaredTypes.hierarchy(type).stream()
-                        .filter(each -> !JdkClasses.contains(each))
-                        .flatMap(Constants::withNeighbours)
-                        .distinct()
-                        .flatMap(each -> DeclaredTypes.fields(each).stream())
-                        .filter(this::mayHoldConstant)
-                        .toList();
+        boolean mayHaveHolders = !JdkClasses.contains(type) && !Enum.class.isAssignableFrom(type);
+        this.holders = mayHaveHolders
+                ? fieldsAround(type).filter(this::mayHoldConstant).toList()
+                : List.of();
+    }
+
+    /** Returns the fields of the application's classes in the type's hierarchy, and of their neighbours. */
+    private static Stream<Field> fieldsAround(Class<?> type) {
+        return DeclaredTypes.hierarchy(type).stream()
+                .filter(each -> !JdkClasses.contains(each))
+                .flatMap(Constants::withNeighbours)
+                .distinct()
+                .flatMap(each -> DeclaredTypes.fields(each).stream());
     }
 
     static Constants of(Class<?> type) {
@@ -78,12 +82,15 @@ final class Constants {
 
     /** A field that is not final counts only for a singleton that is created on first use. */
     private boolean mayHoldConstant(Field field) {
-        return Modifier.isStatic(field.getModifiers())
+        boolean isStaticOfType = Modifier.isStatic(field.getModifiers())
                 && !JdkClasses.contains(field.getType())
-                && field.getType().isAssignableFrom(type)
-                && (Modifier.isFinal(field.getModifiers())
-                        || (field.getDeclaringClass() == type && field.getType() == type && hasSingletonShape()))
-                && field.trySetAccessible();
+                && field.getType().isAssignableFrom(type);
+        if (!isStaticOfType) {
+            return false;
+        }
+        boolean isOwnInstance = field.getDeclaringClass() == type && field.getType() == type;
+        boolean isSetOnce = Modifier.isFinal(field.getModifiers()) || (isOwnInstance && hasSingletonShape());
+        return isSetOnce && field.trySetAccessible();
     }
 
     private @Nullable Object valueOf(Field holder) {
@@ -198,10 +205,14 @@ final class Constants {
             return List.of();
         }
         return all().stream()
-                .filter(constant -> Arrays.stream(ResultFields.stateOf(type))
-                        .allMatch(field ->
-                                Objects.equals(ResultFields.value(field, constant), ResultFields.value(field, value))))
+                .filter(constant -> haveEqualFields(constant, value))
                 .toList();
+    }
+
+    private boolean haveEqualFields(Object constant, Object value) {
+        return Arrays.stream(ResultFields.stateOf(type))
+                .allMatch(
+                        field -> Objects.equals(ResultFields.value(field, constant), ResultFields.value(field, value)));
     }
 
     private static boolean isImmutable(Field field) {

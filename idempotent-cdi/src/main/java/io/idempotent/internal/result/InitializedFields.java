@@ -46,10 +46,15 @@ final class InitializedFields {
         Class<?> type = created.getClass();
         return Arrays.stream(ResultFields.state(created))
                 .filter(field -> isTime(field) && ResultFields.value(field, created) != null)
-                .filter(field -> StoredFields.isShown(field, type)
-                        ? isFinal(field) && !ResultClasses.isStoredByFields(type) && !isSetByJsonb(field, type)
-                        : !StoredFields.mayBeStored(field, type))
+                .filter(field -> isLostInReplay(field, type))
                 .findFirst();
+    }
+
+    private static boolean isLostInReplay(Field field, Class<?> type) {
+        if (!StoredFields.isShown(field, type)) {
+            return !StoredFields.mayBeStored(field, type);
+        }
+        return isFinal(field) && !ResultClasses.isStoredByFields(type) && !isSetByJsonb(field, type);
     }
 
     /**

@@ -73,11 +73,17 @@ final class ResultClasses {
 
     private static Stream<Class<?>> annotations(Class<?> type) {
         return DeclaredTypes.hierarchy(type).stream()
-                .flatMap(each -> Stream.<List<? extends AnnotatedElement>>of(
-                        List.of(each), DeclaredTypes.fields(each), DeclaredTypes.methods(each)))
-                .flatMap(List::stream)
+                .flatMap(each -> withMembers(each).stream())
                 .flatMap(element -> Arrays.stream(element.getAnnotations()))
                 .map(Annotation::annotationType);
+    }
+
+    private static List<AnnotatedElement> withMembers(Class<?> type) {
+        List<AnnotatedElement> elements = new ArrayList<>();
+        elements.add(type);
+        elements.addAll(DeclaredTypes.fields(type));
+        elements.addAll(DeclaredTypes.methods(type));
+        return elements;
     }
 
     /**
@@ -124,15 +130,16 @@ final class ResultClasses {
      * generated counts only if it is the class's only one, as in a Kotlin value class.
      */
     private static List<Constructor<?>> constructors(Class<?> type) {
-        return type.isRecord()
-                ? List.of(RoundTripCheck.canonical(type))
-                : Arrays.stream(type.getDeclaredConstructors())
-                        .filter(constructor -> !constructor.isSynthetic() || type.getDeclaredConstructors().length == 1)
-                        .sorted(Comparator.<Constructor<?>, Boolean>comparing(
-                                        constructor -> constructor.getParameterCount() > 0)
-                                .thenComparing(constructor -> -constructor.getParameterCount())
-                                .thenComparing(Constructor::toString))
-                        .toList();
+        if (type.isRecord()) {
+            return List.of(RoundTripCheck.canonical(type));
+        }
+        Constructor<?>[] declared = type.getDeclaredConstructors();
+        Comparator<Constructor<?>> noParametersFirst = Comparator.comparing(each -> each.getParameterCount() > 0);
+        Comparator<Constructor<?>> longestFirst = Comparator.comparing(each -> -each.getParameterCount());
+        return Arrays.stream(declared)
+                .filter(constructor -> !constructor.isSynthetic() || declared.length == 1)
+                .sorted(noParametersFirst.thenComparing(longestFirst).thenComparing(Constructor::toString))
+                .toList();
     }
 
     /**

@@ -74,9 +74,7 @@ final class ResultFields {
     }
 
     private static List<Field> findCaches(Class<?> type) {
-        return DeclaredTypes.superclasses(type).stream()
-                .takeWhile(each -> !JdkClasses.contains(each))
-                .flatMap(each -> DeclaredTypes.fields(each).stream())
+        return DeclaredTypes.fieldsBelowJdk(type)
                 .filter(field -> isState(field) && isCache(field, type) && field.trySetAccessible())
                 .toList();
     }

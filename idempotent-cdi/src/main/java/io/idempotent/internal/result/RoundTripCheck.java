@@ -401,16 +401,19 @@ public final class RoundTripCheck {
     }
 
     private static boolean isClosed(Type type, Set<Type> seen) {
-        return isTrusted(type)
-                || isSingleValue(type)
-                || !seen.add(type)
-                || (type instanceof Class<?> single
-                        && single.isRecord()
-                        && !hasJsonAnnotation(single)
-                        && Arrays.stream(single.getRecordComponents())
-                                .allMatch(component -> !hasJsonAnnotation(component)
-                                        && !hasJsonAnnotation(component.getAccessor())
-                                        && isClosed(component.getGenericType(), seen)));
+        if (isTrusted(type) || isSingleValue(type) || !seen.add(type)) {
+            return true;
+        }
+        if (!(type instanceof Class<?> single) || !single.isRecord() || hasJsonAnnotation(single)) {
+            return false;
+        }
+        for (RecordComponent component : single.getRecordComponents()) {
+            boolean isCustomized = hasJsonAnnotation(component) || hasJsonAnnotation(component.getAccessor());
+            if (isCustomized || !isClosed(component.getGenericType(), seen)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**

@@ -45,13 +45,22 @@ final class SetPartners {
         if (unmatched.containsKey(element)) {
             return unmatched.remove(element);
         }
-        return unmatched.remove(withSameHash(element)
-                .or(() -> unmatched.keySet().stream()
-                        .filter(other -> other != null && Comparison.matches(element, other))
-                        .findFirst())
-                .orElseGet(() -> unmatched.isEmpty()
-                        ? null
-                        : unmatched.keySet().iterator().next()));
+        Optional<Object> partner = withSameHash(element).or(() -> firstMatching(element));
+        if (partner.isPresent()) {
+            return unmatched.remove(partner.get());
+        }
+        return unmatched.isEmpty()
+                ? null
+                : unmatched.remove(unmatched.keySet().iterator().next());
+    }
+
+    private Optional<Object> firstMatching(@Nullable Object element) {
+        for (Object other : unmatched.keySet()) {
+            if (other != null && Comparison.matches(element, other)) {
+                return Optional.of(other);
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<Object> withSameHash(@Nullable Object element) {

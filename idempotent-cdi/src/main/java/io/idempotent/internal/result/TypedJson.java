@@ -238,13 +238,12 @@ final class TypedJson {
         }
         if (shape instanceof Shape.Tree tree) {
             // Release 1.0 stored some nodes of a JSON tree by their fields, so that form is read, too.
-            return json instanceof JsonArray wrapped
-                    ? tree.type()
-                            .cast(tree.library()
-                                    .fromPlain(
-                                            read(only(wrapped), Object.class),
-                                            tree.type().getClassLoader()))
-                    : readFields(json.asJsonObject(), type, tree.type());
+            if (!(json instanceof JsonArray wrapped)) {
+                return readFields(json.asJsonObject(), type, tree.type());
+            }
+            Object content = read(only(wrapped), Object.class);
+            return tree.type()
+                    .cast(tree.library().fromPlain(content, tree.type().getClassLoader()));
         }
         if (shape instanceof Shape.Fields fields) {
             return readFields(json.asJsonObject(), type, fields.type());

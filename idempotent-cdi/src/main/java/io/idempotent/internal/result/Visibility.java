@@ -82,9 +82,12 @@ enum Visibility implements PropertyVisibilityStrategy {
     private static boolean hasOtherAccessor(Field field) {
         return Arrays.stream(field.getDeclaringClass().getMethods())
                 .filter(method -> method.getParameterCount() == 0 && method.getReturnType() == field.getType())
-                .map(Method::getName)
-                .anyMatch(name -> name.equals(field.getName())
-                        || (TWO_CAPITALS.matcher(name).lookingAt() && name.equalsIgnoreCase("get" + field.getName())));
+                .anyMatch(method -> isOtherAccessorName(method.getName(), field.getName()));
+    }
+
+    private static boolean isOtherAccessorName(String method, String field) {
+        return method.equals(field)
+                || (TWO_CAPITALS.matcher(method).lookingAt() && method.equalsIgnoreCase("get" + field));
     }
 
     /**
@@ -94,14 +97,22 @@ enum Visibility implements PropertyVisibilityStrategy {
     private static boolean canBeSet(Method method) {
         String property = property(method);
         Class<?> type = method.getDeclaringClass();
-        return JdkClasses.contains(type)
-                || RoundTripCheck.hasJsonAnnotation(method)
-                || DeclaredTypes.superclasses(type).stream()
-                        .anyMatch(each -> Stream.of(each.getDeclaredConstructors(), each.getDeclaredMethods())
-                                        .flatMap(Arrays::stream)
-                                        .anyMatch(maker -> isCreator(maker) || isSetter(maker, property))
-                                || Arrays.stream(each.getDeclaredFields())
-                                        .anyMatch(field -> field.getName().equalsIgnoreCase(property)));
+        if (JdkClasses.contains(type) || RoundTripCheck.hasJsonAnnotation(method)) {
+            return true;
+        }
+        return DeclaredTypes.superclasses(type).stream()
+                .anyMatch(each -> hasCreatorOrSetter(each, property) || hasField(each, property));
+    }
+
+    private static boolean hasCreatorOrSetter(Class<?> type, String property) {
+        return Stream.of(type.getDeclaredConstructors(), type.getDeclaredMethods())
+                .flatMap(Arrays::stream)
+                .anyMatch(maker -> isCreator(maker) || isSetter(maker, property));
+    }
+
+    private static boolean hasField(Class<?> type, String property) {
+        return Arrays.stream(type.getDeclaredFields())
+                .anyMatch(field -> field.getName().equalsIgnoreCase(property));
     }
 
     private static boolean isCreator(Executable maker) {
@@ -125,11 +136,16 @@ enum Visibility implements PropertyVisibilityStrategy {
     static Set<String> ignored(Class<?> type) {
         return DeclaredTypes.hierarchy(type).stream()
                 .flatMap(each -> Arrays.stream(each.getAnnotations()))
-                .filter(annotation -> isNamed(annotation, "JsonIgnoreProperties")
-                        && !Boolean.TRUE.equals(attribute(annotation, "allowGetters")))
-                .flatMap(annotation ->
-                        attribute(annotation, "value") instanceof String[] names ? Arrays.stream(names) : Stream.of())
+                .flatMap(Visibility::ignoredBy)
                 .collect(Collectors.toSet());
+    }
+
+    private static Stream<String> ignoredBy(Annotation annotation) {
+        boolean hidesGetters = isNamed(annotation, "JsonIgnoreProperties")
+                && !Boolean.TRUE.equals(attribute(annotation, "allowGetters"));
+        return hidesGetters && attribute(annotation, "value") instanceof String[] names
+                ? Arrays.stream(names)
+                : Stream.empty();
     }
 
     /**
@@ -156,12 +172,15 @@ enum Visibility implements PropertyVisibilityStrategy {
     /** Returns a member's annotations, their meta-annotations, and a {@code @JsonIgnoreType} on the member's type. */
     private static Stream<Annotation> annotations(AnnotatedElement member) {
         Class<?> type = member instanceof Method method ? method.getReturnType() : ((Field) member).getType();
+        Stream<Annotation> ofMember = Arrays.stream(member.getAnnotations()).flatMap(Visibility::withMetaAnnotations);
+        Stream<Annotation> ofType =
+                Arrays.stream(type.getAnnotations()).filter(annotation -> isNamed(annotation, "JsonIgnoreType"));
+        return Stream.concat(ofMember, ofType);
+    }
+
+    private static Stream<Annotation> withMetaAnnotations(Annotation annotation) {
         return Stream.concat(
-                Arrays.stream(member.getAnnotations())
-                        .flatMap(annotation -> Stream.concat(
-                                Stream.of(annotation),
-                                Arrays.stream(annotation.annotationType().getAnnotations()))),
-                Arrays.stream(type.getAnnotations()).filter(annotation -> isNamed(annotation, "JsonIgnoreType")));
+                Stream.of(annotation), Arrays.stream(annotation.annotationType().getAnnotations()));
     }
 
     /**
