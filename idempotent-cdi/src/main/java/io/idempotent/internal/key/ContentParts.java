@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import io.idempotent.internal.key.KeyTemplate.Argument;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.types.DeclaredTypes;
+import io.idempotent.internal.types.PerClass;
 
 /**
  * Finds entities and files in the content parts of a key. The server sets an entity's id and an upload's path, so two
@@ -20,6 +21,8 @@ import io.idempotent.internal.types.DeclaredTypes;
  * @param keys the key, which need not have a content part
  */
 public record ContentParts(KeyTemplate keys) {
+    private static final PerClass<Boolean> IS_ENTITY = new PerClass<>(ContentParts::isEntity);
+
     public boolean isEmpty() {
         return parts().findAny().isEmpty();
     }
@@ -65,11 +68,13 @@ public record ContentParts(KeyTemplate keys) {
     private boolean isServerState(Argument part, Class<?> type) {
         return File.class.isAssignableFrom(type)
                 || Path.class.isAssignableFrom(type)
-                || (!keys.isRequestBody(part)
-                        && DeclaredTypes.superclasses(type).stream()
-                                .flatMap(each -> Stream.of(each.getAnnotations()))
-                                .anyMatch(
-                                        mark -> mark.annotationType().getName().equals("jakarta.persistence.Entity")));
+                || (!keys.isRequestBody(part) && IS_ENTITY.get(type));
+    }
+
+    private static boolean isEntity(Class<?> type) {
+        return DeclaredTypes.superclasses(type).stream()
+                .flatMap(each -> Stream.of(each.getAnnotations()))
+                .anyMatch(mark -> mark.annotationType().getName().equals("jakarta.persistence.Entity"));
     }
 
     private static void warn(Class<?> type, BiConsumer<Message, String> warnings) {
