@@ -91,10 +91,13 @@ record Advice(Suggestions suggestions) {
         return suggestions.parameters().keySet().stream()
                 .filter(name -> text.equals("#{" + name + "}"))
                 .map(name -> DeclaredTypes.raw(suggestions.type(name)))
-                .anyMatch(type -> JdkClasses.contains(type)
-                        && !type.isArray()
-                        && !Iterable.class.isAssignableFrom(type)
-                        && !Map.class.isAssignableFrom(type));
+                .anyMatch(Advice::isOpaque);
+    }
+
+    private static boolean isOpaque(Class<?> type) {
+        boolean hasElements =
+                type.isArray() || Iterable.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
+        return JdkClasses.contains(type) && !hasElements;
     }
 
     private boolean addsTo(Collection<String> key, String path) {

@@ -349,8 +349,15 @@ final class CanonicalForms {
                 || JsonTree.of(type).equals(Optional.of(JsonTree.JACKSON_2))
                 || DataFormats.isSingle(type)
                 || FileValues.isSingle(type)
-                || (!ZONED.contains(type.getName())
-                        && Stream.concat(TAGS.keySet().stream(), COMPUTED.stream())
-                                .anyMatch(single -> single.isAssignableFrom(type) || type.isAssignableFrom(single)));
+                || mayBeSingleJdkValue(type);
+    }
+
+    /** Returns whether the type is a subtype or a supertype of a JDK class that has a canonical form. */
+    private static boolean mayBeSingleJdkValue(Class<?> type) {
+        if (ZONED.contains(type.getName())) {
+            return false;
+        }
+        return Stream.concat(TAGS.keySet().stream(), COMPUTED.stream())
+                .anyMatch(single -> single.isAssignableFrom(type) || type.isAssignableFrom(single));
     }
 }

@@ -30,11 +30,14 @@ final class ContentFields {
 
     /** Returns the reason why values of the declared type cannot be used as content, if deployment can see one. */
     static Optional<String> problem(Type declared) {
-        return SupportedTypes.problem(declared, false)
-                .or(() -> SupportedTypes.classesIn(declared).stream()
-                        .filter(type -> !type.isInterface() && !type.isArray() && !SupportedTypes.isLeaf(type))
-                        .flatMap(type -> PROBLEM.get(type).stream())
-                        .findFirst());
+        return SupportedTypes.problem(declared, false).or(() -> problemOfFields(declared));
+    }
+
+    private static Optional<String> problemOfFields(Type declared) {
+        return SupportedTypes.classesIn(declared).stream()
+                .filter(type -> !type.isInterface() && !type.isArray() && !SupportedTypes.isLeaf(type))
+                .flatMap(type -> PROBLEM.get(type).stream())
+                .findFirst();
     }
 
     /** Returns an object's fields by name. For a map or collection, these are the fields beside its elements. */
@@ -60,15 +63,21 @@ final class ContentFields {
     private static List<Field> find(Class<?> type) {
         boolean storesElements =
                 hasElements(type) && PayloadClasses.addedToCollection(type).isEmpty();
-        // The compiler stores an inner class's enclosing instance and captured variables in synthetic final fields.
         return DeclaredTypes.superclasses(type).stream()
                 .filter(each -> !JdkClasses.contains(each))
                 .flatMap(each -> DeclaredTypes.fields(each).stream())
-                .filter(field -> !Modifier.isStatic(field.getModifiers()))
-                .filter(field ->
-                        !Weaving.isWoven(field) || (field.isSynthetic() && Modifier.isFinal(field.getModifiers())))
+                .filter(ContentFields::mayBeContent)
                 .filter(field -> !storesElements || isBesideElements(field, type))
                 .toList();
+    }
+
+    private static boolean mayBeContent(Field field) {
+        if (Modifier.isStatic(field.getModifiers())) {
+            return false;
+        }
+        // The compiler stores an inner class's enclosing instance and captured variables in synthetic final fields.
+        boolean isCaptured = field.isSynthetic() && Modifier.isFinal(field.getModifiers());
+        return isCaptured || !Weaving.isWoven(field);
     }
 
     /**

@@ -179,12 +179,17 @@ public final class KeyCompiler {
     }
 
     private boolean isScheduled() {
-        return Arrays.stream(method.getParameters()).anyMatch(SchedulerArguments::isSchedulerArgument)
-                || (Runnable.class.isAssignableFrom(method.getDeclaringClass())
-                        && method.getName().equals("run"))
-                || Arrays.stream(method.getAnnotations())
-                        .map(annotation -> annotation.annotationType().getName())
-                        .anyMatch(name -> TIMER.matcher(name).matches());
+        boolean hasSchedulerArgument =
+                Arrays.stream(method.getParameters()).anyMatch(SchedulerArguments::isSchedulerArgument);
+        boolean isRunOfRunnable = Runnable.class.isAssignableFrom(method.getDeclaringClass())
+                && method.getName().equals("run");
+        return hasSchedulerArgument || isRunOfRunnable || hasTimerAnnotation();
+    }
+
+    private boolean hasTimerAnnotation() {
+        return Arrays.stream(method.getAnnotations())
+                .map(annotation -> annotation.annotationType().getName())
+                .anyMatch(TIMER.asMatchPredicate());
     }
 
     private static boolean readsArguments(List<List<Part>> entries) {
@@ -294,13 +299,14 @@ public final class KeyCompiler {
     private List<List<Part>> texts(String member, List<String> texts) {
         List<String> read = texts.stream()
                 .flatMap(text -> EXPRESSION.matcher(text).results())
-                .flatMap(expression ->
-                        Suggestions.words(PartOptions.NONE
-                                        .parse(expression.group(1).strip())
-                                        .path())
-                                .stream())
+                .flatMap(expression -> wordsOfPath(expression.group(1)).stream())
                 .toList();
         return texts.stream().map(text -> parts(member, text, read)).toList();
+    }
+
+    private static List<String> wordsOfPath(String expression) {
+        Declared declared = PartOptions.NONE.parse(expression.strip());
+        return Suggestions.words(declared.path());
     }
 
     private List<Part> parts(String member, String text, List<String> read) {
@@ -414,14 +420,12 @@ public final class KeyCompiler {
         // Punctuation between two expressions, as in "#{user}@#{host}", is a separator.
         boolean isSeparator =
                 start > 0 && end < text.length() && SEPARATOR.matcher(plain).matches();
-        if (!(isSeparator
-                        || PLAIN.matcher(text)
-                                .region(start, end)
-                                .useTransparentBounds(true)
-                                .matches())
-                || Suggestions.words(plain).stream().anyMatch(word -> mayMean(word, isAlone, read))
-                || parameters.keySet().stream().anyMatch(name -> isPath(plain, name))
-                || (isAlone && namesAny(plain))) {
+        boolean hasPlainSyntax = isSeparator
+                || PLAIN.matcher(text)
+                        .region(start, end)
+                        .useTransparentBounds(true)
+                        .matches();
+        if (!hasPlainSyntax || seemsToNameValue(plain, isAlone, read)) {
             char quote = plain.indexOf('\'') < 0 ? '\'' : '"';
             problem(
                     Message.PLAIN_TEXT_EXPRESSION,
@@ -433,19 +437,33 @@ public final class KeyCompiler {
         return Optional.of(constant(plain));
     }
 
+    /** Returns whether a template's plain text looks like a parameter or a property whose braces were forgotten. */
+    private boolean seemsToNameValue(String plain, boolean isAlone, List<String> read) {
+        return Suggestions.words(plain).stream().anyMatch(word -> mayMean(word, isAlone, read))
+                || parameters.keySet().stream().anyMatch(name -> isPath(plain, name))
+                || (isAlone && namesAny(plain));
+    }
+
     /**
      * Returns whether the user probably meant a word in a template's plain text as a reference to a parameter, and
      * forgot to write it as an expression. If the template also has an expression, a parameter's name may be just a
      * label, like the first word of <code>order-#{order.number}</code>.
      */
     private boolean mayMean(String word, boolean isAlone, List<String> read) {
-        return Suggestions.same(suggestions.parameters().keySet(), word)
-                .or(() -> Character.isDigit(word.charAt(0)) ? Optional.empty() : suggestions.byPosition(word))
-                .filter(name -> isAlone
-                        || (Suggestions.same(read, name).isEmpty()
-                                && (SupportedTypes.isScalar(suggestions.type(name))
-                                        || SupportedTypes.isOpenInterface(suggestions.type(name)))))
-                .isPresent();
+        Optional<String> parameter = Suggestions.same(suggestions.parameters().keySet(), word)
+                .or(() -> Character.isDigit(word.charAt(0)) ? Optional.empty() : suggestions.byPosition(word));
+        if (parameter.isEmpty()) {
+            return false;
+        }
+        if (isAlone) {
+            return true;
+        }
+        boolean isLabel = Suggestions.same(read, parameter.get()).isPresent();
+        if (isLabel) {
+            return false;
+        }
+        Type type = suggestions.type(parameter.get());
+        return SupportedTypes.isScalar(type) || SupportedTypes.isOpenInterface(type);
     }
 
     private static boolean isPath(String text, String parameter) {

@@ -50,20 +50,15 @@ final class Properties {
         components = List.copyOf(readers.keySet());
         // Search the supertypes too: a getter of an inaccessible JDK class can still be called through its interface.
         Set<Class<?>> types = DeclaredTypes.hierarchy(type);
+        List<Method> methods = DeclaredTypes.methodsInHierarchy(type).toList();
         for (String prefix : List.of("get", "is")) {
-            types.stream()
-                    .flatMap(each -> DeclaredTypes.methods(each).stream())
-                    .filter(method -> isGetter(method, prefix))
-                    .forEach(method -> add(decapitalised(method.getName().substring(prefix.length())), method));
+            for (Method method : methods) {
+                if (isGetter(method, prefix)) {
+                    add(decapitalised(method.getName().substring(prefix.length())), method);
+                }
+            }
         }
-        // JavaBeans calls the property of getXId() "XId". Also accept the name of its field, such as "xId".
-        types.stream()
-                .flatMap(each -> DeclaredTypes.methods(each).stream())
-                .filter(method -> isGetter(method, "get"))
-                .forEach(method -> DeclaredTypes.fields(method.getDeclaringClass()).stream()
-                        .map(Field::getName)
-                        .filter(name -> method.getName().equalsIgnoreCase("get" + name))
-                        .forEach(name -> add(name, method)));
+        methods.stream().filter(method -> isGetter(method, "get")).forEach(this::addUnderFieldName);
         // Do not read the fields of a lazy proxy. They stay empty, so all proxies would have the same key.
         boolean isProxy = Weaving.isLazyProxy(type);
         types.stream()
@@ -71,8 +66,7 @@ final class Properties {
                 .flatMap(each -> DeclaredTypes.fields(each).stream())
                 .filter(Properties::isOpen)
                 .forEach(field -> add(field.getName(), field));
-        types.stream()
-                .flatMap(each -> DeclaredTypes.methods(each).stream())
+        methods.stream()
                 .filter(method -> isFluent(method) || (type.isInterface() && isInterfaceAccessor(method)))
                 .forEach(method -> add(method.getName(), method));
         types.stream()
@@ -84,6 +78,15 @@ final class Properties {
                 generated.add(name);
             }
         });
+    }
+
+    /** JavaBeans calls the property of {@code getXId()} "XId". This also accepts its field's name, such as "xId". */
+    private void addUnderFieldName(Method getter) {
+        for (Field field : DeclaredTypes.fields(getter.getDeclaringClass())) {
+            if (getter.getName().equalsIgnoreCase("get" + field.getName())) {
+                add(field.getName(), getter);
+            }
+        }
     }
 
     /**
@@ -122,12 +125,13 @@ final class Properties {
     }
 
     private static boolean isFluent(Method method) {
-        return isOpen(method)
-                && method.getParameterCount() == 0
-                && DeclaredTypes.fields(method.getDeclaringClass()).stream()
-                        .anyMatch(field -> !Weaving.isWoven(field)
-                                && field.getName().equals(method.getName())
-                                && field.getType() == method.getReturnType());
+        if (!isOpen(method) || method.getParameterCount() != 0) {
+            return false;
+        }
+        return DeclaredTypes.fields(method.getDeclaringClass()).stream()
+                .filter(field -> !Weaving.isWoven(field))
+                .anyMatch(
+                        field -> field.getName().equals(method.getName()) && field.getType() == method.getReturnType());
     }
 
     /**

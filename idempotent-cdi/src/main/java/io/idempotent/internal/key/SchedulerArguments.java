@@ -4,6 +4,7 @@ package io.idempotent.internal.key;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -30,13 +31,15 @@ public final class SchedulerArguments {
      * argument.
      */
     public static List<String> timesIn(KeyTemplate keys, Method method) {
-        return keys.keyParts().stream()
-                .filter(Argument.class::isInstance)
-                .map(Argument.class::cast)
-                .filter(argument -> isSchedulerArgument(method.getParameters()[argument.index()]))
-                .flatMap(argument -> argument.path().steps().stream())
-                .map(String::valueOf)
-                .filter(TIME.asMatchPredicate())
-                .toList();
+        List<String> times = new ArrayList<>();
+        for (KeyTemplate.Part part : keys.keyParts()) {
+            if (part instanceof Argument argument && isSchedulerArgument(method.getParameters()[argument.index()])) {
+                argument.path().steps().stream()
+                        .map(String::valueOf)
+                        .filter(TIME.asMatchPredicate())
+                        .forEach(times::add);
+            }
+        }
+        return times;
     }
 }

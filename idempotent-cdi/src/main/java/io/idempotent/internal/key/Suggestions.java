@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.idempotent.internal.types.DeclaredTypes;
@@ -94,12 +95,17 @@ record Suggestions(Map<String, Type> parameters) {
     private List<String> starts(String word) {
         List<String> starts =
                 new ArrayList<>(similar(parameters.keySet(), word).stream().toList());
-        parameters.forEach((parameter, type) -> similar(properties(type), word)
+        parameters.forEach((parameter, type) ->
+                propertyMeant(word, parameter, type).ifPresent(name -> starts.add(parameter + "." + name)));
+        return starts;
+    }
+
+    /** Returns the property of a parameter that a word may mean, such as {@code id} of {@code order} for "orderId". */
+    private Optional<String> propertyMeant(String word, String parameter, Type type) {
+        return similar(properties(type), word)
                 .or(() -> properties(type).stream()
                         .filter(name -> bare(parameter + name).equals(bare(word)))
-                        .findFirst())
-                .ifPresent(name -> starts.add(parameter + "." + name)));
-        return starts;
+                        .findFirst());
     }
 
     /**
@@ -159,10 +165,12 @@ record Suggestions(Map<String, Type> parameters) {
      * {@code arg0}.
      */
     Optional<String> byPosition(String word) {
-        return Optional.of(POSITION.matcher(word))
-                .filter(matcher -> matcher.matches())
-                .map(matcher -> Integer.parseInt(matcher.group(1)))
-                .flatMap(index -> parameters.keySet().stream().skip(index).findFirst());
+        Matcher position = POSITION.matcher(word);
+        if (!position.matches()) {
+            return Optional.empty();
+        }
+        int index = Integer.parseInt(position.group(1));
+        return parameters.keySet().stream().skip(index).findFirst();
     }
 
     /** Returns the name that equals the word if case, punctuation and a getter's prefix are ignored. */

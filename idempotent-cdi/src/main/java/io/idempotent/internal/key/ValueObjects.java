@@ -114,8 +114,7 @@ final class ValueObjects {
         if (!mayWrap(type)) {
             return Optional.empty();
         }
-        List<Field> state = DeclaredTypes.superclasses(type).stream()
-                .flatMap(each -> DeclaredTypes.fields(each).stream())
+        List<Field> state = DeclaredTypes.fieldsWithInherited(type)
                 .filter(field -> !Modifier.isStatic(field.getModifiers()) && !Weaving.isWoven(field))
                 .toList();
         // A class whose only field is a generated id is not a value object, because all entities that are not persisted
