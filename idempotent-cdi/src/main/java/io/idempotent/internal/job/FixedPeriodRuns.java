@@ -15,6 +15,7 @@ import io.idempotent.internal.outcome.RunNote;
 import io.idempotent.internal.settings.Durations;
 import io.idempotent.internal.settings.Message;
 import io.idempotent.internal.store.JobStore;
+import io.idempotent.internal.store.JobStore.LastRun;
 import io.idempotent.internal.store.LruMaps;
 import io.idempotent.internal.store.StoreClock;
 import io.idempotent.spi.Digest;
@@ -77,10 +78,13 @@ final class FixedPeriodRuns implements JobRuns {
         boolean isTimer = interval.filter(known -> next.isPresent() || known.equals(period.length()))
                 .isPresent();
         before.ifPresent(tick -> endLatePeriod(call, period, tick, now, isTimer));
-        Duration delay = schedule.untilNext()
-                .map(untilNext -> delay(call, period, untilNext, interval.orElse(period.length())))
-                .orElseGet(() -> before.map(tick -> apparentDelay(period, now.minus(tick.due()), tick.hasFailed()))
-                        .orElse(Duration.ZERO));
+        Duration delay;
+        if (schedule.untilNext().isPresent()) {
+            delay = delay(call, period, schedule.untilNext().get(), interval.orElse(period.length()));
+        } else {
+            delay = before.map(tick -> apparentDelay(period, now.minus(tick.due()), tick.hasFailed()))
+                    .orElse(Duration.ZERO);
+        }
         Duration due = now.minus(delay);
         last.put(call.digest(), new Tick(due, next, interval, Optional.empty(), false));
         return next.isPresent() && interval.isPresent()
@@ -150,8 +154,8 @@ final class FixedPeriodRuns implements JobRuns {
      * firing.
      */
     private static Optional<Duration> observedInterval(Tick before, Optional<Duration> next, FixedPeriod period) {
-        return before.next()
-                .flatMap(earlier -> next.map(later -> later.minus(earlier)))
+        Optional<Duration> betweenTicks = before.next().flatMap(earlier -> next.map(later -> later.minus(earlier)));
+        return betweenTicks
                 .filter(step -> step.compareTo(period.tolerance()) > 0)
                 .map(step -> period.fits(step, 1) ? period.length() : step)
                 .filter(step -> step.compareTo(period.length()) <= 0)
@@ -179,12 +183,13 @@ final class FixedPeriodRuns implements JobRuns {
         // This call is late, so its period is counted from a time in the past. But interval timers fire at different
         // times on each node, and another node may have run the job last. Go back no further than the expiry of that
         // run's record, so that the two periods do not overlap.
-        return JobStore.of(call.operation().store())
-                .flatMap(store -> store.lastRun(call.digest()))
-                .map(run -> run.remaining().negated())
-                .filter(since -> since.compareTo(delay) < 0)
-                .map(since -> Durations.longer(since, Duration.ZERO))
-                .orElse(delay);
+        Optional<LastRun> lastRun =
+                JobStore.of(call.operation().store()).flatMap(store -> store.lastRun(call.digest()));
+        if (lastRun.isEmpty()) {
+            return delay;
+        }
+        Duration sinceExpiry = lastRun.get().remaining().negated();
+        return sinceExpiry.compareTo(delay) < 0 ? Durations.longer(sinceExpiry, Duration.ZERO) : delay;
     }
 
     /**

@@ -79,11 +79,10 @@ final class ScheduledRuns implements JobRuns {
             return call.retainedFor(SIMULTANEOUS);
         }
         Duration untilJustBefore = new FixedPeriod(untilNext).spacing();
-        return call.retainedFor(interval(call)
+        Optional<Duration> restOfInterval = interval(call)
                 .filter(interval -> interval.length().compareTo(untilNext) > 0)
-                .map(interval -> interval.spacing().minus(delay(call, interval, untilNext)))
-                .filter(retention -> retention.compareTo(untilJustBefore) > 0)
-                .orElse(untilJustBefore));
+                .map(interval -> interval.spacing().minus(delay(call, interval, untilNext)));
+        return call.retainedFor(Durations.longer(restOfInterval.orElse(untilJustBefore), untilJustBefore));
     }
 
     /** Returns the rejection of a call without a next tick, and logs it once, because some servers do not log it. */
@@ -98,14 +97,14 @@ final class ScheduledRuns implements JobRuns {
 
     /** Returns the interval of an interval timer, as it is declared or as this node has measured it. */
     private Optional<FixedPeriod> interval(Call call) {
-        return call.schedule().isCalendar()
-                ? Optional.empty()
-                : call.schedule()
-                        .interval()
-                        .or(() -> histories
-                                .getOrDefault(call.digest(), TimerHistory.NONE)
-                                .interval())
-                        .map(FixedPeriod::new);
+        if (call.schedule().isCalendar()) {
+            return Optional.empty();
+        }
+        return call.schedule()
+                .interval()
+                .or(() ->
+                        histories.getOrDefault(call.digest(), TimerHistory.NONE).interval())
+                .map(FixedPeriod::new);
     }
 
     /**
@@ -120,15 +119,24 @@ final class ScheduledRuns implements JobRuns {
         }
         // A record that has not expired may do so before this call reserves the key, so it counts as expiring now. A
         // record that this call is going to end does not count.
-        return JobStore.of(call.operation().store())
-                .flatMap(store -> store.lastRun(call.digest()))
-                .filter(run -> run.remaining().isNegative()
-                        || run.age()
-                                .filter(age -> isOver(call, RunNote.in(run.outcome()), age, run.remaining()))
-                                .isEmpty())
-                .map(run -> Durations.longer(sincePeriodEnded(run), Duration.ZERO))
-                .filter(since -> since.compareTo(delay) < 0)
-                .orElse(delay);
+        LastRun run = lastRun(call).orElse(null);
+        if (run == null || willEnd(call, run)) {
+            return delay;
+        }
+        Duration sinceEnd = Durations.longer(sincePeriodEnded(run), Duration.ZERO);
+        return sinceEnd.compareTo(delay) < 0 ? sinceEnd : delay;
+    }
+
+    private static Optional<LastRun> lastRun(Call call) {
+        return JobStore.of(call.operation().store()).flatMap(store -> store.lastRun(call.digest()));
+    }
+
+    /** Returns whether the call is going to end the record of a run before that record expires. */
+    private boolean willEnd(Call call, LastRun run) {
+        if (run.remaining().isNegative() || run.age().isEmpty()) {
+            return false;
+        }
+        return isOver(call, RunNote.in(run.outcome()), run.age().get(), run.remaining());
     }
 
     /** Returns how long ago the period of a run ended. If the run took longer than that period, its record expired later. */
@@ -151,13 +159,17 @@ final class ScheduledRuns implements JobRuns {
                         .isEmpty()) {
             return Optional.empty();
         }
-        return JobStore.of(call.operation().store())
-                .flatMap(store -> store.lastRun(call.digest()))
-                .filter(run -> RunNote.in(run.outcome())
-                        .flatMap(RunNote::tick)
-                        .flatMap(recorded -> run.age().filter(age -> covers(recorded, age, mine)))
-                        .isPresent())
-                .map(LastRun::outcome);
+        return lastRun(call).filter(run -> hasCovered(run, mine)).map(LastRun::outcome);
+    }
+
+    private static boolean hasCovered(LastRun run, Tick mine) {
+        Optional<Tick> recorded = tickOf(run);
+        return recorded.isPresent()
+                && run.age().filter(age -> covers(recorded.get(), age, mine)).isPresent();
+    }
+
+    private static Optional<Tick> tickOf(LastRun run) {
+        return RunNote.in(run.outcome()).flatMap(RunNote::tick);
     }
 
     /**
@@ -165,13 +177,14 @@ final class ScheduledRuns implements JobRuns {
      * of the last run, and no later run can have replaced it before the next tick.
      */
     boolean knowsLastTick(Call call) {
-        return call.schedule().isCalendar()
-                && !call.schedule().untilNext().orElseThrow().isNegative()
-                && JobStore.of(call.operation().store())
-                        .flatMap(store -> store.lastRun(call.digest()))
-                        .flatMap(run -> run.age().flatMap(known -> RunNote.in(run.outcome())))
-                        .flatMap(RunNote::tick)
-                        .isPresent();
+        Schedule schedule = call.schedule();
+        if (!schedule.isCalendar() || schedule.untilNext().orElseThrow().isNegative()) {
+            return false;
+        }
+        return lastRun(call)
+                .filter(run -> run.age().isPresent())
+                .flatMap(ScheduledRuns::tickOf)
+                .isPresent();
     }
 
     private static boolean covers(Tick recorded, Duration age, Tick mine) {
@@ -258,13 +271,17 @@ final class ScheduledRuns implements JobRuns {
      */
     private boolean hasIntervalPassed(Call call, Duration age, Duration remaining) {
         Schedule schedule = call.schedule();
-        return interval(call)
-                        .filter(interval -> age.compareTo(interval.spacing()) >= 0)
-                        .isPresent()
-                && (schedule.interval().isPresent()
-                        || schedule.untilNext()
-                                .filter(left -> remaining.compareTo(left) > 0)
-                                .isPresent());
+        boolean hasPassed = interval(call)
+                .filter(interval -> age.compareTo(interval.spacing()) >= 0)
+                .isPresent();
+        if (!hasPassed) {
+            return false;
+        }
+        boolean isDeclared = schedule.interval().isPresent();
+        return isDeclared
+                || schedule.untilNext()
+                        .filter(left -> remaining.compareTo(left) > 0)
+                        .isPresent();
     }
 
     /**

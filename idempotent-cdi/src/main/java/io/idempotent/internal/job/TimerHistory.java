@@ -29,16 +29,16 @@ record TimerHistory(List<Integer> timers, List<Long> ticks) {
     TimerHistory and(int timer, long next) {
         List<Long> earlier = timers.indexOf(timer) == 0 ? ticks : List.of();
         boolean isRetry = !earlier.isEmpty() && next - earlier.get(0) < JITTER.toNanos();
-        return new TimerHistory(
-                Stream.concat(Stream.of(timer), timers.stream())
-                        .distinct()
-                        .limit(MAX_TIMERS)
-                        .toList(),
-                isRetry
-                        ? earlier
-                        : Stream.concat(Stream.of(next), earlier.stream())
-                                .limit(MAX_TICKS)
-                                .toList());
+        List<Integer> latestTimers = Stream.concat(Stream.of(timer), timers.stream())
+                .distinct()
+                .limit(MAX_TIMERS)
+                .toList();
+        List<Long> latestTicks = isRetry
+                ? earlier
+                : Stream.concat(Stream.of(next), earlier.stream())
+                        .limit(MAX_TICKS)
+                        .toList();
+        return new TimerHistory(latestTimers, latestTicks);
     }
 
     /** Returns whether a timer calls again after another one has called. A timer that was replaced never does. */
