@@ -237,41 +237,60 @@ public record Definition(
                     fullLease,
                     LEASE_IS_MOST);
             boolean skips = period.isPresent() && whenSucceeded != WhenSucceeded.REJECT;
+            boolean waits = headerWait.isPresent() && !waitLimit.isZero();
+            checkName(name);
+            Optional<String> keyHeader = Optional.of(declared.keyHeader()).filter(header -> !header.isEmpty());
+            AnonymousAccess anonymous = choice("anonymous", declared.anonymous());
+            WhenInProgress whenInProgress = choice("whenInProgress", resolved(declared.whenInProgress(), skips, waits));
+            boolean waitsInTransaction = asksToWait(declared);
+            List<Class<? extends Exception>> replayOn = List.copyOf(Arrays.asList(declared.replayOn()));
+            Set<Integer> replayStatuses =
+                    Arrays.stream(declared.replayStatuses()).boxed().collect(Collectors.toUnmodifiableSet());
+            OnErrorStatus onErrorStatus = resolved(choice("onErrorStatus", declared.onErrorStatus()), settings);
+            boolean isDurabilityDeclared = wanted != Durability.AUTO;
+            Optional<String> datasourceName = datasource.flatMap(named -> datasource(named, durability));
+            Recovery recovery = choice("recovery", declared.recovery());
+            OptionalInt acknowledgeInDoubt = declared.acknowledgeInDoubt() == 0
+                    ? OptionalInt.empty()
+                    : OptionalInt.of(declared.acknowledgeInDoubt());
+            List<String> childKeys = childKeys(declared.childKeys());
+            boolean isRetentionDeclared = period.isPresent() || isSet("retention", declared.retention());
             return new Definition(
-                    name(name),
+                    name,
                     declared.type(),
-                    Optional.of(declared.keyHeader()).filter(header -> !header.isEmpty()),
-                    choice("anonymous", declared.anonymous()),
+                    keyHeader,
+                    anonymous,
                     List.of(declared.key()),
                     List.of(declared.payload()),
                     declared.includePrincipal(),
-                    choice(
-                            "whenInProgress",
-                            resolved(declared.whenInProgress(), skips, headerWait.isPresent() && !waitLimit.isZero())),
-                    override("whenInProgress")
-                            .map(WhenInProgress.WAIT.name()::equalsIgnoreCase)
-                            .orElse(declared.whenInProgress() == WhenInProgress.WAIT),
+                    whenInProgress,
+                    waitsInTransaction,
                     waitLimit,
                     retryAfter,
                     whenSucceeded,
-                    List.copyOf(Arrays.asList(declared.replayOn())),
-                    Arrays.stream(declared.replayStatuses()).boxed().collect(Collectors.toUnmodifiableSet()),
-                    resolved(choice("onErrorStatus", declared.onErrorStatus()), settings),
+                    replayOn,
+                    replayStatuses,
+                    onErrorStatus,
                     durability,
-                    wanted != Durability.AUTO,
-                    datasource.flatMap(named -> datasource(named, durability)),
-                    choice("recovery", declared.recovery()),
-                    declared.acknowledgeInDoubt() == 0
-                            ? OptionalInt.empty()
-                            : OptionalInt.of(declared.acknowledgeInDoubt()),
-                    childKeys(declared.childKeys()),
+                    isDurabilityDeclared,
+                    datasourceName,
+                    recovery,
+                    acknowledgeInDoubt,
+                    childKeys,
                     settings.rejectsReusedChildKeys(),
                     lease,
                     maximumHold,
                     retention,
-                    period.isPresent() || isSet("retention", declared.retention()),
+                    isRetentionDeclared,
                     period,
                     isOnMethod);
+        }
+
+        /** Returns whether the annotation or an override says {@code WAIT}, as opposed to a default. */
+        private boolean asksToWait(Idempotent declared) {
+            return override("whenInProgress")
+                    .map(WhenInProgress.WAIT.name()::equalsIgnoreCase)
+                    .orElse(declared.whenInProgress() == WhenInProgress.WAIT);
         }
 
         private Optional<Period> period(Idempotent declared) {
@@ -349,13 +368,12 @@ public record Definition(
             return Optional.empty();
         }
 
-        private String name(String name) {
+        private void checkName(String name) {
             if (name.isBlank() || name.length() > LONGEST_NAME) {
                 problem(
                         Message.NAME_LENGTH,
                         "the operation's name must have 1 to " + LONGEST_NAME + " characters; set 'name'");
             }
-            return name;
         }
 
         private List<String> childKeys(String... names) {

@@ -36,11 +36,14 @@ public final class Durations {
      */
     public static Duration parse(String text) {
         Matcher parts = SHORT.matcher(text);
-        return UNITS.stream()
-                .filter(unit -> parts.matches() && unit.symbol().equals(parts.group(2)))
-                .findFirst()
-                .map(unit -> Duration.of(Long.parseLong(parts.group(1)), unit.length()))
-                .orElseGet(() -> Duration.parse(text));
+        if (parts.matches()) {
+            for (Unit unit : UNITS) {
+                if (unit.symbol().equals(parts.group(2))) {
+                    return Duration.of(Long.parseLong(parts.group(1)), unit.length());
+                }
+            }
+        }
+        return Duration.parse(text);
     }
 
     /** Formats a duration in the largest unit that gives a whole number, or in ISO-8601 if there is no such unit. */
@@ -50,12 +53,14 @@ public final class Durations {
         }
         // A duration that was given in ISO-8601 can have more milliseconds than fit into a long.
         boolean isCountable = !duration.isNegative() && duration.toSeconds() < Long.MAX_VALUE / 1000;
-        return UNITS.stream()
-                .filter(unit ->
-                        isCountable && duration.truncatedTo(unit.length()).equals(duration))
-                .findFirst()
-                .map(unit -> duration.dividedBy(unit.length().getDuration()) + unit.symbol())
-                .orElseGet(duration::toString);
+        if (isCountable) {
+            for (Unit unit : UNITS) {
+                if (duration.truncatedTo(unit.length()).equals(duration)) {
+                    return duration.dividedBy(unit.length().getDuration()) + unit.symbol();
+                }
+            }
+        }
+        return duration.toString();
     }
 
     /** Describes the allowed range and syntax of a duration setting, for an error message. */

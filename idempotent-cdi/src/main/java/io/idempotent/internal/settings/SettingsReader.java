@@ -137,11 +137,16 @@ public final class SettingsReader {
                 names().stream().map(name -> name.replace('-', '.')).toList();
         return StreamSupport.stream(config.getPropertyNames().spliterator(), false)
                 .map(ByteOrderMarks::without)
-                .filter(name -> name.startsWith("idempotent.")
-                        ? !known.contains(name.replace('-', '.'))
-                        : name.contains("/Idempotent/") && OVERRIDES.stream().noneMatch(name::endsWith))
+                .filter(name -> isUnknown(name, known))
                 .sorted()
                 .toList();
+    }
+
+    private static boolean isUnknown(String name, List<String> knownSettings) {
+        if (name.startsWith("idempotent.")) {
+            return !knownSettings.contains(name.replace('-', '.'));
+        }
+        return name.contains("/Idempotent/") && OVERRIDES.stream().noneMatch(name::endsWith);
     }
 
     /** Returns the names of all settings, except the overrides of single operations. */
