@@ -68,11 +68,8 @@ public final class CommitCheck {
     }
 
     private static Supplier<Transition> prepareQuery(Attempt attempt, TransactionGuard guard) {
-        boolean leavesRecord = attempt.call().hasKey()
-                && !attempt.call().definition().hasPeriod()
-                && attempt.completion()
-                        .filter(it -> it.outcome().isPresent() && it.retention().compareTo(LONG_RETENTION) >= 0)
-                        .isPresent();
+        boolean leavesRecord =
+                attempt.call().hasKey() && !attempt.call().definition().hasPeriod() && hasLongLivedOutcome(attempt);
         // The guard expects no XA branches at READ UNCOMMITTED, where reading the record would prove nothing.
         if (leavesRecord && guard.expectsXaBranches()) {
             return () -> guard.confirmRecord(attempt.hold());
@@ -80,6 +77,12 @@ public final class CommitCheck {
         Hold marker = TransactionGuard.newMarker();
         CommitPoint.requireApplied(attempt, guard.mark(marker));
         return () -> guard.confirmMarker(marker);
+    }
+
+    private static boolean hasLongLivedOutcome(Attempt attempt) {
+        return attempt.completion()
+                .filter(it -> it.outcome().isPresent() && it.retention().compareTo(LONG_RETENTION) >= 0)
+                .isPresent();
     }
 
     /** Returns whether a commit must not end the attempt yet, because {@link #after} will check it and then end it. */

@@ -157,14 +157,7 @@ public final class OutcomeRecorder {
         };
         boolean needsDatabase = switch (decision.action()) {
             case WAIT, CONFIRM_CLAIM, DISCARD_CLAIM -> false;
-            case CONFIRM ->
-                attempt.state().response().response().content().isPresent()
-                        || (releases(attempt, Action.CONFIRM)
-                                && attempt.childKeys().mustRecordUse())
-                        || attempt.completion()
-                                .filter(written ->
-                                        !withoutResponse(attempt, written).equals(written))
-                                .isPresent();
+            case CONFIRM -> confirmationWrites(attempt);
             default -> true;
         };
         if (!needsDatabase || !attempt.steps().needsTransactions()) {
@@ -177,6 +170,18 @@ public final class OutcomeRecorder {
         } catch (RejectedExecutionException stopping) {
             attempt.warnings().each(Message.OUTCOME_NOT_RECORDED, UNRECORDED, stopping);
         }
+    }
+
+    /** Returns whether confirming the attempt has something to add to its committed record. */
+    private boolean confirmationWrites(Attempt attempt) {
+        boolean hasResponse = attempt.state().response().response().content().isPresent();
+        if (hasResponse
+                || (releases(attempt, Action.CONFIRM) && attempt.childKeys().mustRecordUse())) {
+            return true;
+        }
+        return attempt.completion()
+                .filter(written -> !withoutResponse(attempt, written).equals(written))
+                .isPresent();
     }
 
     private CompletionDecision carryOut(Attempt attempt, CompletionDecision first) {
@@ -330,14 +335,13 @@ public final class OutcomeRecorder {
                             .isPresent();
             return isUnrecordedError ? attempt.call().rejected() : completion;
         }
-        return completion.outcome().isEmpty()
-                ? completion
-                : attempt.state()
-                        .response()
-                        .response()
-                        .content()
-                        .map(content -> withContent(attempt, completion, content))
-                        .orElseGet(() -> withoutResponse(attempt, completion));
+        if (completion.outcome().isEmpty()) {
+            return completion;
+        }
+        Optional<Bytes> content = attempt.state().response().response().content();
+        return content.isPresent()
+                ? withContent(attempt, completion, content.get())
+                : withoutResponse(attempt, completion);
     }
 
     /**
@@ -359,14 +363,15 @@ public final class OutcomeRecorder {
      * stop waiting for that response. Otherwise returns the argument unchanged.
      */
     private static Completion withoutResponse(Attempt attempt, Completion completion) {
-        return completion
-                .outcome()
-                .filter(OutcomeWithResponse::isStoredIn)
-                .filter(outcome -> attempt.state().response() instanceof ResponseState.Sent
-                        || (OutcomeWithResponse.isExact(outcome)
-                                && attempt.awaitedResponse().hasEnded()))
-                .map(outcome -> amended(attempt, completion, OutcomeWithResponse::unsent))
-                .orElse(completion);
+        Bytes outcome =
+                completion.outcome().filter(OutcomeWithResponse::isStoredIn).orElse(null);
+        if (outcome == null) {
+            return completion;
+        }
+        boolean isWaitOver = attempt.state().response() instanceof ResponseState.Sent
+                || (OutcomeWithResponse.isExact(outcome)
+                        && attempt.awaitedResponse().hasEnded());
+        return isWaitOver ? amended(attempt, completion, OutcomeWithResponse::unsent) : completion;
     }
 
     private static Completion amended(Attempt attempt, Completion completion, UnaryOperator<Bytes> change) {

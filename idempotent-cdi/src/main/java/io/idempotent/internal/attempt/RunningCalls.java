@@ -41,10 +41,13 @@ public final class RunningCalls {
      */
     public boolean isInTransactionOfThisThread(Digest digest) {
         return attempts.stream()
-                .anyMatch(attempt -> attempt.call().digest().equals(digest)
-                        && Thread.currentThread().equals(threads.get(attempt))
-                        && !attempt.call().operation().isAsync()
-                        && attempt.state().transaction() instanceof TransactionState.Active);
+                .anyMatch(attempt -> attempt.call().digest().equals(digest) && runsInTransactionOfThisThread(attempt));
+    }
+
+    private boolean runsInTransactionOfThisThread(Attempt attempt) {
+        return Thread.currentThread().equals(threads.get(attempt))
+                && !attempt.call().operation().isAsync()
+                && attempt.state().transaction() instanceof TransactionState.Active;
     }
 
     public OpenRequests requests() {

@@ -147,11 +147,13 @@ public final class BatchDriver {
      * reject the item at once, instead of waiting for that transaction's lock.
      */
     public Optional<IdempotencyException> rejectionIfHeld(Call call) {
-        return LayeredStore.innermost(call.operation().store()) instanceof BatchStore store
-                        && store.claimWouldWait(call.digest())
-                ? Optional.of(new OperationInProgressException(
-                        call.operation().name(), call.definition().retryAfter()))
-                : Optional.empty();
+        boolean isHeld = LayeredStore.innermost(call.operation().store()) instanceof BatchStore store
+                && store.claimWouldWait(call.digest());
+        if (!isHeld) {
+            return Optional.empty();
+        }
+        return Optional.of(new OperationInProgressException(
+                call.operation().name(), call.definition().retryAfter()));
     }
 
     /** Fires the event for a call that is rejected without running. */
@@ -173,12 +175,12 @@ public final class BatchDriver {
      * committed after all. Returns empty if no item would have left a record.
      */
     public Optional<Acquisition> inspectRecord() {
-        return attempts.stream()
+        Optional<Call> lastWithRecord = attempts.stream()
                 .map(Attempt::call)
-                .filter(call -> call.operation().recordsInTransaction()
-                        && call.definition().whenSucceeded() != WhenSucceeded.RUN_AGAIN)
-                .reduce((earlier, later) -> later)
-                .map(call -> call.operation().store().inspect(call.digest(), call.fingerprint()::equals));
+                .filter(call -> call.operation().recordsInTransaction())
+                .filter(call -> call.definition().whenSucceeded() != WhenSucceeded.RUN_AGAIN)
+                .reduce((earlier, later) -> later);
+        return lastWithRecord.map(call -> call.operation().store().inspect(call.digest(), call.fingerprint()::equals));
     }
 
     /**

@@ -12,6 +12,7 @@ import io.idempotent.WhenInProgress;
 import io.idempotent.internal.attempt.CommitPoint;
 import io.idempotent.internal.attempt.RunningCalls;
 import io.idempotent.internal.operation.Call;
+import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.outcome.OutcomeWithResponse;
 import io.idempotent.internal.state.Transaction;
 import io.idempotent.internal.store.RecordWatch;
@@ -72,14 +73,15 @@ final class DuplicateWait {
             // would look like an old one.
             watchOfShortRetention(call).ifPresent(watch -> watch.read(call.reservation(Owner.fresh())));
         }
-        return waitLimit(call, first)
-                .filter(any -> !wouldWaitForItself(call))
-                .map(limit -> waiters.until(
-                        call.operation().warnings(),
-                        limit,
-                        untilSent(call, first),
-                        () -> untilSent(call, store.reserveAgain(call, askedAt))))
-                .orElse(first);
+        Optional<Duration> limit = waitLimit(call, first);
+        if (limit.isEmpty() || wouldWaitForItself(call)) {
+            return first;
+        }
+        return waiters.until(
+                call.operation().warnings(),
+                limit.get(),
+                untilSent(call, first),
+                () -> untilSent(call, store.reserveAgain(call, askedAt)));
     }
 
     /**
@@ -158,11 +160,12 @@ final class DuplicateWait {
 
     /** Returns the parsed outcome if {@link #isResponsePending} is true for it, and otherwise empty. */
     private Optional<OutcomeWithResponse> awaited(Call call, Bytes outcome) {
-        return call.operation()
-                .outcomes()
-                .http()
-                .filter(any -> OutcomeWithResponse.isStoredIn(outcome))
-                .flatMap(any -> call.operation().cipher().tryDecrypt(call.digest(), outcome))
+        Operation operation = call.operation();
+        if (operation.outcomes().http().isEmpty() || !OutcomeWithResponse.isStoredIn(outcome)) {
+            return Optional.empty();
+        }
+        Optional<Bytes> decrypted = operation.cipher().tryDecrypt(call.digest(), outcome);
+        return decrypted
                 .flatMap(OutcomeWithResponse::read)
                 .filter(parsed ->
                         parsed.isAwaited(clock.instant(), call.definition().lease()));

@@ -212,9 +212,11 @@ final class Gate {
         Optional<Instant> unfinishedSince = ProvisionalClaim.timeOf(outcome);
         if (unfinishedSince.isPresent()) {
             ProvisionalClaim.warn(call.operation().warnings());
-            throw unfinishedSince.get().plus(call.definition().maximumHold()).isAfter(clock.instant())
-                    ? CallRejections.inProgress(call, call.definition().retryAfter())
-                    : IdempotencyException.of(Refusal.FAILED, call.operation().name());
+            Instant heldUntil = unfinishedSince.get().plus(call.definition().maximumHold());
+            if (heldUntil.isAfter(clock.instant())) {
+                throw CallRejections.inProgress(call, call.definition().retryAfter());
+            }
+            throw IdempotencyException.of(Refusal.FAILED, call.operation().name());
         }
         if (waiting.isResponsePending(call, outcome)) {
             throw CallRejections.inProgress(call, OutcomeWithResponse.RESPONSE_TIMEOUT);

@@ -217,12 +217,15 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
     @Override
     public synchronized boolean settle(InDoubtRecord turn, ReconciliationDecision decision) {
         Optional<Entry> found = unchanged(turn);
-        found.ifPresent(entry -> keep(
-                entry.digest(),
-                decision.isStillInDoubt()
-                        ? Optional.of(entry.askedAgainAt(after(decision.pause()), turn.timesAsked()))
-                        : decision.outcome().map(outcome -> entry.foundDone(outcome, now()))));
-        return found.isPresent();
+        if (found.isEmpty()) {
+            return false;
+        }
+        Entry entry = found.get();
+        Optional<Entry> settled = decision.isStillInDoubt()
+                ? Optional.of(entry.askedAgainAt(after(decision.pause()), turn.timesAsked()))
+                : decision.outcome().map(outcome -> entry.foundDone(outcome, now()));
+        keep(entry.digest(), settled);
+        return true;
     }
 
     private Stream<Entry> inDoubt() {
@@ -273,12 +276,13 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
 
     @Override
     public synchronized Optional<LastRun> lastRun(Digest digest) {
-        return Optional.ofNullable(entries.get(digest))
-                .flatMap(entry -> entry.outcome()
-                        .map(outcome -> new LastRun(
-                                outcome,
-                                Duration.ofNanos(entry.dueIn(now())),
-                                entry.reservation().map(any -> Duration.ofNanos(now() - entry.reservedAtNanos())))));
+        Entry entry = entries.get(digest);
+        if (entry == null || entry.outcome().isEmpty()) {
+            return Optional.empty();
+        }
+        Duration remaining = Duration.ofNanos(entry.dueIn(now()));
+        Optional<Duration> age = entry.reservation().map(any -> Duration.ofNanos(now() - entry.reservedAtNanos()));
+        return Optional.of(new LastRun(entry.outcome().get(), remaining, age));
     }
 
     @Override

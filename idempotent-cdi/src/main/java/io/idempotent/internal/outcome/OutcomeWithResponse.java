@@ -75,11 +75,11 @@ public record OutcomeWithResponse(Rule rule, long awaitedAt, Bytes unfiltered, B
             return Optional.empty();
         }
         Rule exact = content[0] == 0 ? Rule.EXACT : Rule.EXACT_RESTRICTED;
-        return Optional.of(new OutcomeWithResponse(
-                        isExact(envelope) ? exact : Rule.TIMED,
-                        ByteBuffer.wrap(content).getLong(start),
-                        Bytes.of(Arrays.copyOfRange(content, body, body + length)),
-                        Bytes.of(Arrays.copyOfRange(content, body + length, content.length))))
+        Rule rule = isExact(envelope) ? exact : Rule.TIMED;
+        Bytes unfiltered = Bytes.of(Arrays.copyOfRange(content, body, body + length));
+        Bytes response = Bytes.of(Arrays.copyOfRange(content, body + length, content.length));
+        return Optional.of(
+                        new OutcomeWithResponse(rule, ByteBuffer.wrap(content).getLong(start), unfiltered, response))
                 .filter(read -> !isStoredIn(read.unfiltered) && !isStoredIn(read.response));
     }
 

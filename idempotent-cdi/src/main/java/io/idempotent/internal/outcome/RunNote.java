@@ -94,17 +94,19 @@ public record RunNote(Duration retention, Optional<Tick> tick) {
                 return Optional.empty();
             }
             ByteBuffer note = ByteBuffer.wrap(content, offset + 1, length - 1);
-            return Optional.of(new RunNote(
-                    Duration.ofMillis(note.getLong()),
-                    length == SHORT
-                            ? Optional.empty()
-                            : Optional.of(new Tick(
-                                    Instant.ofEpochMilli(note.getLong()),
-                                    Optional.of(note.getLong())
-                                            .filter(millis -> millis != NEVER)
-                                            .map(Duration::ofMillis),
-                                    note.getInt()))));
+            Duration retention = Duration.ofMillis(note.getLong());
+            Optional<Tick> tick = length == SHORT ? Optional.empty() : Optional.of(readTick(note));
+            return Optional.of(new RunNote(retention, tick));
         });
+    }
+
+    private static Tick readTick(ByteBuffer note) {
+        Instant at = Instant.ofEpochMilli(note.getLong());
+        long millisUntilNext = note.getLong();
+        int declaration = note.getInt();
+        Optional<Duration> untilNext =
+                millisUntilNext == NEVER ? Optional.empty() : Optional.of(Duration.ofMillis(millisUntilNext));
+        return new Tick(at, untilNext, declaration);
     }
 
     /** Returns where a note begins in the outcome's content, or empty if this kind of outcome cannot have one. */

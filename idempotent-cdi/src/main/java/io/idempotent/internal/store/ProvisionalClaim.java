@@ -38,11 +38,13 @@ public final class ProvisionalClaim {
      * Returns empty for any other outcome.
      */
     public static Optional<Instant> timeOf(Bytes outcome) {
-        return outcome.length() == LENGTH
-                        && Bytes.of(outcome.toArray(0, HEADER.length())).equals(HEADER)
-                ? Optional.of(
-                        Instant.ofEpochMilli(ByteBuffer.wrap(outcome.toArray()).getLong(HEADER.length())))
-                : Optional.empty();
+        boolean isProvisional = outcome.length() == LENGTH
+                && Bytes.of(outcome.toArray(0, HEADER.length())).equals(HEADER);
+        if (!isProvisional) {
+            return Optional.empty();
+        }
+        long millis = ByteBuffer.wrap(outcome.toArray()).getLong(HEADER.length());
+        return Optional.of(Instant.ofEpochMilli(millis));
     }
 
     public static void warn(Warnings warnings) {
