@@ -37,7 +37,6 @@ import io.idempotent.internal.sql.Dialect.Fault;
 import io.idempotent.internal.sql.Session.SqlFunction;
 import io.idempotent.internal.sql.statement.TableNames;
 import io.idempotent.internal.sql.statement.TextEncoding;
-import io.idempotent.internal.store.GroupQueue;
 import io.idempotent.internal.tx.CallingComponent;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.internal.tx.OwnTransactions;

@@ -26,7 +26,6 @@ import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.Transact
 import io.idempotent.Recovery;
 import io.idempotent.internal.sql.statement.Parameters;
 import io.idempotent.internal.sql.statement.Sql;
-import io.idempotent.internal.store.GroupQueue;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.store;
+package io.idempotent.internal.sql;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
