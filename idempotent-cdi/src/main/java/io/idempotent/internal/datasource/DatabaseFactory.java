@@ -12,6 +12,8 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import io.idempotent.DocumentNumbers;
+import io.idempotent.IdempotencyRecords;
 import io.idempotent.internal.attempt.EventPublisher;
 import io.idempotent.internal.database.OpenDatabase;
 import io.idempotent.internal.operation.Operation;
@@ -81,26 +83,19 @@ public final class DatabaseFactory {
                 .map(tiered -> tiered.apply(sql, identity.orElseThrow()))
                 .orElse(sql);
         Purge purge = SqlAdmin.of(sql).purge().sparingJobs(application.byName());
-        return new OpenDatabase(
-                sql,
-                durable,
-                identity,
-                SqlAdmin.of(sql).numbers(tenant, settings.numberBlock()),
-                SqlAdmin.of(sql)
-                        .records(
-                                durable,
-                                application.byName(),
-                                events,
-                                settings.records().showsKeys()),
-                new ReconciliationJob(
-                        SqlAdmin.of(sql).doubts(), application.reconciled(), reconciler, events, settings.reconcile()),
-                PacedPurge.of(
-                        settings.deprecated()
-                                .purgeBatch()
-                                .map(purge::inBatchesOf)
-                                .orElse(purge),
-                        purgeInterval(),
-                        sql::acquiredKeys));
+        DocumentNumbers numbers = SqlAdmin.of(sql).numbers(tenant, settings.numberBlock());
+        IdempotencyRecords records = SqlAdmin.of(sql)
+                .records(
+                        durable,
+                        application.byName(),
+                        events,
+                        settings.records().showsKeys());
+        ReconciliationJob reconciliation = new ReconciliationJob(
+                SqlAdmin.of(sql).doubts(), application.reconciled(), reconciler, events, settings.reconcile());
+        Purge inBatches =
+                settings.deprecated().purgeBatch().map(purge::inBatchesOf).orElse(purge);
+        PacedPurge pacedPurge = PacedPurge.of(inBatches, purgeInterval(), sql::acquiredKeys);
+        return new OpenDatabase(sql, durable, identity, numbers, records, reconciliation, pacedPurge);
     }
 
     private Duration purgeInterval() {

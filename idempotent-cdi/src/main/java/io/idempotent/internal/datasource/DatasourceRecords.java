@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
@@ -40,16 +41,18 @@ public final class DatasourceRecords extends RoutedRecords {
     public Optional<IdempotencyRecord> find(
             String operation, Optional<String> tenant, Optional<String> caller, @Nullable Object... key) {
         Collection<Datasource> own = datasources.of(operation);
-        return (own.isEmpty() ? datasources.all() : own)
-                .stream()
-                        .map(datasources::leader)
-                        .sorted(Comparator.comparing(each -> !each.isUp()))
-                        .flatMap(each ->
-                                records(each)
-                                        .find(operation, tenant, caller, key)
-                                        .map(found -> in(each, found))
-                                        .stream())
-                        .findFirst();
+        Collection<Datasource> candidates = own.isEmpty() ? datasources.all() : own;
+        List<Datasource> respondingFirst = candidates.stream()
+                .map(datasources::leader)
+                .sorted(Comparator.comparing(each -> !each.isUp()))
+                .toList();
+        for (Datasource each : respondingFirst) {
+            Optional<IdempotencyRecord> found = records(each).find(operation, tenant, caller, key);
+            if (found.isPresent()) {
+                return Optional.of(in(each, found.get()));
+            }
+        }
+        return Optional.empty();
     }
 
     @Override
@@ -63,14 +66,17 @@ public final class DatasourceRecords extends RoutedRecords {
     /** Each database lists all jobs of the application, so a job is taken only from the database that it runs in. */
     @Override
     public List<PeriodicJob> jobs(int most) {
-        List<PeriodicJob> all = status.toQuery().stream()
-                .flatMap(each -> records(each).jobs(most).stream()
-                        .filter(job -> runsIn(job, each))
-                        .map(job -> withRecord(job, found -> in(each, found))))
-                .toList();
+        List<PeriodicJob> all =
+                status.toQuery().stream().flatMap(each -> jobsIn(each, most)).toList();
         return datasources.hasNamed()
                 ? all.stream().distinct().sorted(SqlJobs.URGENT_FIRST).toList()
                 : all;
+    }
+
+    private Stream<PeriodicJob> jobsIn(Datasource datasource, int most) {
+        return records(datasource).jobs(most).stream()
+                .filter(job -> runsIn(job, datasource))
+                .map(job -> withRecord(job, found -> in(datasource, found)));
     }
 
     private boolean runsIn(PeriodicJob job, Datasource datasource) {

@@ -127,16 +127,18 @@ public final class DatasourceStatus implements StoreStatus, AutoCloseable {
                         Instrument.Kind.LONG_GAUGE,
                         "",
                         "1 if the datasource responds; 0 if its calls are rejected",
-                        () -> datasources.all().stream()
-                                .filter(any -> datasources.hasNamed())
-                                .collect(Collectors.toMap(
-                                        each -> Map.of(DATASOURCE, each.name().name()), each -> each.isUp() ? 1 : 0))),
+                        () -> datasources.hasNamed() ? availability() : Map.of()),
                 new Instrument(
                         "idempotent.datasource.operation",
                         Instrument.Kind.LONG_GAUGE,
                         "",
                         "1 for the datasource that holds an operation's records",
                         () -> datasources.hasNamed() ? assignments(operations) : Map.of()));
+    }
+
+    private Map<Map<String, String>, Number> availability() {
+        return datasources.all().stream()
+                .collect(Collectors.toMap(each -> Map.of(DATASOURCE, each.name().name()), each -> each.isUp() ? 1 : 0));
     }
 
     private Map<Map<String, String>, Number> assignments(Iterable<String> operations) {

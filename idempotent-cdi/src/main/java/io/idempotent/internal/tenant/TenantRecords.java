@@ -68,14 +68,11 @@ public final class TenantRecords extends RoutedRecords {
     @Override
     protected List<IdempotencyRecord> list(Query query, Comparator<IdempotencyRecord> order, int most) {
         requirePositive(most);
-        return databases
-                .fromAll((tenant, database) -> query.apply(database.records()).stream()
+        List<IdempotencyRecord> ofAllTenants =
+                databases.fromAll((tenant, database) -> query.apply(database.records()).stream()
                         .map(found -> in(tenant, found))
-                        .toList())
-                .stream()
-                .sorted(order)
-                .limit(most)
-                .toList();
+                        .toList());
+        return ofAllTenants.stream().sorted(order).limit(most).toList();
     }
 
     private static IdempotencyRecord in(Optional<String> database, IdempotencyRecord found) {

@@ -179,22 +179,27 @@ public record RecordRow(
         // operator.
         boolean isToken =
                 definition.filter(known -> known.type() == KeyType.TOKEN).isPresent();
+        IdempotencyRecord.State shownState = shownState();
+        boolean expires = shownState == IdempotencyRecord.State.SUCCEEDED || isUnfinishedClaim();
+        Optional<Instant> leaseUntil = state == State.IN_PROGRESS ? Optional.of(heldUntil) : Optional.empty();
+        Optional<String> shownNote = isUnfinishedClaim() ? note.or(() -> Optional.of(UNFINISHED_CLAIM)) : note;
+        Optional<String> shownKey =
+                showsKeys && !isToken ? KeyText.of(attempt.origin().key()) : Optional.empty();
+        Optional<Instant> shownExpiry = expires ? Optional.of(expiresAt) : Optional.empty();
         return new IdempotencyRecord(
                 id(),
                 attempt.operation(),
                 attempt.tenant(),
-                shownState(),
+                shownState,
                 since,
                 fence().attempt(),
-                state == State.IN_PROGRESS ? Optional.of(heldUntil) : Optional.empty(),
+                leaseUntil,
                 attempt.timesAsked(),
-                isUnfinishedClaim() ? note.or(() -> Optional.of(UNFINISHED_CLAIM)) : note,
+                shownNote,
                 failure(definition),
-                showsKeys && !isToken ? KeyText.of(attempt.origin().key()) : Optional.empty(),
+                shownKey,
                 childKeys,
-                shownState() == IdempotencyRecord.State.SUCCEEDED || isUnfinishedClaim()
-                        ? Optional.of(expiresAt)
-                        : Optional.empty());
+                shownExpiry);
     }
 
     private Optional<String> failure(Optional<Definition> definition) {

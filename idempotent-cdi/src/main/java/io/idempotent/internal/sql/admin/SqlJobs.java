@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.sql.admin;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -95,16 +97,15 @@ public final class SqlJobs {
         if (expired.isEmpty() || operations.keySet().stream().noneMatch(name -> isRetained(name, Duration.ZERO))) {
             return expired;
         }
-        return database
-                .inNewTransaction(session -> session.find(
-                        AdminStatement.EXPIRIES,
-                        row -> isRetained(Row.string(row, "operation"), Duration.ofMillis(row.getLong("expired_for")))
-                                ? Optional.<Long>empty()
-                                : Optional.of(row.getLong("id")),
-                        Parameters.of("ids", expired)))
-                .stream()
-                .flatMap(Optional::stream)
-                .toList();
+        List<Optional<Long>> ids = database.inNewTransaction(session ->
+                session.find(AdminStatement.EXPIRIES, this::idUnlessRetained, Parameters.of("ids", expired)));
+        return ids.stream().flatMap(Optional::stream).toList();
+    }
+
+    private Optional<Long> idUnlessRetained(ResultSet row) throws SQLException {
+        String operation = Row.string(row, "operation");
+        Duration expiredFor = Duration.ofMillis(row.getLong("expired_for"));
+        return isRetained(operation, expiredFor) ? Optional.empty() : Optional.of(row.getLong("id"));
     }
 
     private boolean isRetained(String name, Duration sinceExpiry) {

@@ -79,9 +79,9 @@ final class SqlRecords implements IdempotencyRecords {
     @Override
     public Optional<IdempotencyRecord> find(
             String operation, Optional<String> tenant, Optional<String> caller, @Nullable Object... key) {
-        return keyVariants(KeyTemplate.ofValues(operation, KeyCompiler.searched(key), new Object[0])
-                        .parts())
-                .stream()
+        List<CanonicalValue> given = KeyTemplate.ofValues(operation, KeyCompiler.searched(key), new Object[0])
+                .parts();
+        return keyVariants(given).stream()
                 .flatMap(parts -> find(DigestEncoder.digest(tenant, caller, operation, parts)).stream())
                 .findFirst()
                 .map(this::shown);
@@ -123,14 +123,18 @@ final class SqlRecords implements IdempotencyRecords {
         List<List<CanonicalValue>> all = List.of(List.of());
         for (CanonicalValue part : parts) {
             all = all.stream()
-                    .flatMap(before -> Stream.of(part, part.asConstant())
-                            .distinct()
-                            .map(meant -> Stream.concat(before.stream(), Stream.of(meant))
-                                    .toList()))
+                    .flatMap(before -> continuations(before, part))
                     .limit(MAX_KEY_VARIANTS)
                     .toList();
         }
         return all;
+    }
+
+    /** Returns the beginning of a key followed by the part as a value, and followed by the part as a constant. */
+    private static Stream<List<CanonicalValue>> continuations(List<CanonicalValue> before, CanonicalValue part) {
+        return Stream.of(part, part.asConstant())
+                .distinct()
+                .map(meant -> Stream.concat(before.stream(), Stream.of(meant)).toList());
     }
 
     @Override

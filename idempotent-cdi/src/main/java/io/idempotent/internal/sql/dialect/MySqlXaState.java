@@ -36,10 +36,12 @@ final class MySqlXaState {
         }
         try {
             Object own = handle.unwrap(getters.isInGlobalTx().getDeclaringClass());
-            return Boolean.TRUE.equals(getters.isInGlobalTx().invoke(own))
-                    && Boolean.TRUE.equals(getters.inTransactionOnServer()
-                            .invoke(getters.serverSession()
-                                    .invoke(getters.session().invoke(own))));
+            if (!Boolean.TRUE.equals(getters.isInGlobalTx().invoke(own))) {
+                return false;
+            }
+            Object session = getters.session().invoke(own);
+            Object serverSession = getters.serverSession().invoke(session);
+            return Boolean.TRUE.equals(getters.inTransactionOnServer().invoke(serverSession));
         } catch (ReflectiveOperationException | SQLException | RuntimeException hidden) {
             log(hidden);
             return false;

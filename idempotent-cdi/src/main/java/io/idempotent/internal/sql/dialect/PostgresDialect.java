@@ -298,17 +298,17 @@ final class PostgresDialect extends StandardDialect {
     /** Renews all leases with one statement, and so in one round trip. */
     @Override
     public Map<Owner, Renewal.Answer> renew(Session session, List<Renewal> renewals) throws SQLException {
-        return session
-                .find(
-                        PostgresStatements.RENEW,
-                        row -> Map.entry(
-                                Row.owner(row.getBytes("owner")),
-                                row.getBoolean("confirmed") ? Renewal.Answer.CONFIRMED : Renewal.Answer.UNKNOWN),
-                        Parameters.arrays(renewals.stream()
-                                .map(StandardRenewal::parameters)
-                                .toList()))
-                .stream()
+        Parameters leases = Parameters.arrays(
+                renewals.stream().map(StandardRenewal::parameters).toList());
+        List<Map.Entry<Owner, Renewal.Answer>> answers =
+                session.find(PostgresStatements.RENEW, PostgresDialect::renewalAnswer, leases);
+        return answers.stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, second) -> second));
+    }
+
+    private static Map.Entry<Owner, Renewal.Answer> renewalAnswer(ResultSet row) throws SQLException {
+        Owner owner = Row.owner(row.getBytes("owner"));
+        return Map.entry(owner, row.getBoolean("confirmed") ? Renewal.Answer.CONFIRMED : Renewal.Answer.UNKNOWN);
     }
 
     @Override

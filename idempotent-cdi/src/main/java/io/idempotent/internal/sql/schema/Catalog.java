@@ -75,7 +75,8 @@ public final class Catalog {
      */
     List<String> prefixesOf(@Nullable String catalog, String end) throws SQLException {
         boolean isCaseSensitive = metadata.supportsMixedCaseIdentifiers();
-        return column(metadata.getTables(catalog, null, "%" + stored(end), null), "TABLE_NAME").stream()
+        List<String> tables = column(metadata.getTables(catalog, null, "%" + stored(end), null), "TABLE_NAME");
+        return tables.stream()
                 .map(name -> isCaseSensitive ? name : name.toLowerCase(Locale.ROOT))
                 .filter(name -> name.endsWith(end))
                 .map(name -> name.substring(0, name.length() - end.length()))

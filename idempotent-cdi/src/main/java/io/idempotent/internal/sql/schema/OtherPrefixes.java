@@ -129,10 +129,14 @@ final class OtherPrefixes {
                 "SELECT series FROM " + names.of(names.series())
                         + " WHERE series NOT LIKE '(%' ORDER BY digest {limit}");
         Set<String> found = new HashSet<>(session.find(series, row -> "series " + Row.string(row, "series"), SAMPLE));
-        session.find(records, row -> new Sampled(Row.string(row, "operation"), row.getInt(2) == 1), SAMPLE).stream()
-                .filter(row -> row.isUnexpired()
-                        && !Set.of(SecretRecords.OPERATION, Probe.OPERATION).contains(row.operation()))
-                .forEach(row -> found.add("operation " + row.operation()));
+        List<Sampled> sample =
+                session.find(records, row -> new Sampled(Row.string(row, "operation"), row.getInt(2) == 1), SAMPLE);
+        Set<String> ofLibrary = Set.of(SecretRecords.OPERATION, Probe.OPERATION);
+        for (Sampled row : sample) {
+            if (row.isUnexpired() && !ofLibrary.contains(row.operation())) {
+                found.add("operation " + row.operation());
+            }
+        }
         return found;
     }
 

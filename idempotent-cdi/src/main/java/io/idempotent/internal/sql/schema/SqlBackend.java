@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
@@ -221,15 +220,16 @@ public final class SqlBackend {
         DatabaseCheck check = new DatabaseCheck(database, warnings);
         check.warnIfUntested();
         Schema tables = new Schema(database, maxResult, overhead, warnings);
-        List<String> found = Stream.<Supplier<List<String>>>of(
-                        () -> tables.apply(schema),
-                        () -> check.problems(maxResult),
-                        () -> enlistmentProblem(database).stream().toList(),
-                        check::problemsInTransactions)
-                .map(Supplier::get)
-                .filter(problems -> !problems.isEmpty())
-                .findFirst()
-                .orElse(List.of());
+        List<String> found = tables.apply(schema);
+        if (found.isEmpty()) {
+            found = check.problems(maxResult);
+        }
+        if (found.isEmpty()) {
+            found = enlistmentProblem(database).stream().toList();
+        }
+        if (found.isEmpty()) {
+            found = check.problemsInTransactions();
+        }
         return schema == SchemaMode.NONE && !found.isEmpty()
                 ? Stream.concat(tables.remedyIfUnreadable().stream(), found.stream())
                         .toList()
