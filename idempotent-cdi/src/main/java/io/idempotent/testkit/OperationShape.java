@@ -2,10 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.testkit;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -82,14 +82,22 @@ final class OperationShape {
 
     /** What {@code @RequestComparison} on the method and on its classes adds to the fingerprint, or excludes from it. */
     private static Stream<String> comparison(BeanMethod method) {
-        return Stream.<AnnotatedElement>concat(
-                        Stream.of(method.method()), DeclaredTypes.hierarchy(method.beanClass()).stream())
-                .flatMap(element -> ResultShape.annotation(element, "RequestComparison").stream())
-                .flatMap(annotation -> Stream.of("headers", "cookies", "ignoredFields")
-                        .flatMap(attribute -> Arrays.stream((String[]) ResultShape.attribute(annotation, attribute))
-                                .map(name -> attribute + " " + name)))
+        Stream<AnnotatedElement> places =
+                Stream.concat(Stream.of(method.method()), DeclaredTypes.hierarchy(method.beanClass()).stream());
+        return places.flatMap(place -> ResultShape.annotation(place, "RequestComparison").stream())
+                .flatMap(annotation -> entriesOf(annotation).stream())
                 .distinct()
                 .sorted();
+    }
+
+    private static List<String> entriesOf(Annotation requestComparison) {
+        List<String> entries = new ArrayList<>();
+        for (String attribute : List.of("headers", "cookies", "ignoredFields")) {
+            for (String name : (String[]) ResultShape.attribute(requestComparison, attribute)) {
+                entries.add(attribute + " " + name);
+            }
+        }
+        return entries;
     }
 
     /** In memory, the declaration is all that tells which store production uses. */

@@ -5,6 +5,7 @@ package io.idempotent.testkit;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -76,12 +77,15 @@ final class ResultShape {
     }
 
     private Optional<String> subtypes(Class<?> raw) {
-        return annotation(raw, "JsonbTypeInfo")
-                .map(info -> Arrays.stream((Annotation[]) attribute(info, "value"))
-                        .map(subtype ->
-                                attribute(subtype, "alias") + " " + shape((Class<?>) attribute(subtype, "type")))
-                        .sorted()
-                        .collect(Collectors.joining(" | ", "by " + attribute(info, "key") + " (", ")")));
+        return annotation(raw, "JsonbTypeInfo").map(this::subtypesIn);
+    }
+
+    private String subtypesIn(Annotation typeInfo) {
+        Annotation[] subtypes = (Annotation[]) attribute(typeInfo, "value");
+        return Arrays.stream(subtypes)
+                .map(subtype -> attribute(subtype, "alias") + " " + shape((Class<?>) attribute(subtype, "type")))
+                .sorted()
+                .collect(Collectors.joining(" | ", "by " + attribute(typeInfo, "key") + " (", ")"));
     }
 
     /** A variant of a sealed type is stored with its simple name. */
@@ -94,8 +98,7 @@ final class ResultShape {
     }
 
     private String fields(Type type, Class<?> raw) {
-        return DeclaredTypes.superclasses(raw).stream()
-                .flatMap(each -> DeclaredTypes.fields(each).stream())
+        return DeclaredTypes.fieldsWithInherited(raw)
                 .filter(ResultShape::isStored)
                 .map(field -> name(field) + ": " + shape(DeclaredTypes.resolved(field.getGenericType(), type)))
                 .sorted()
@@ -119,14 +122,16 @@ final class ResultShape {
 
     /** An annotation on a field or on its getter. */
     private static Optional<Annotation> onProperty(Field field, String name) {
-        return Stream.<AnnotatedElement>concat(
-                        Stream.of(field),
-                        DeclaredTypes.methods(field.getDeclaringClass()).stream()
-                                .filter(method -> Stream.of("", "get", "is")
-                                        .anyMatch(
-                                                prefix -> method.getName().equalsIgnoreCase(prefix + field.getName()))))
+        Stream<Method> getters = DeclaredTypes.methods(field.getDeclaringClass()).stream()
+                .filter(method -> isNamedLikeGetter(method, field));
+        return Stream.<AnnotatedElement>concat(Stream.of(field), getters)
                 .flatMap(member -> annotation(member, name).stream())
                 .findFirst();
+    }
+
+    private static boolean isNamedLikeGetter(Method method, Field field) {
+        return Stream.of("", "get", "is")
+                .anyMatch(prefix -> method.getName().equalsIgnoreCase(prefix + field.getName()));
     }
 
     /** By name, since its library need not be there. */

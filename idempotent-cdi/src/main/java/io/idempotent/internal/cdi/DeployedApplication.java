@@ -43,9 +43,9 @@ record DeployedApplication(CdiLookup server, Optional<IdempotentClasses> checked
 
     /** Returns the known classes with idempotent methods. A class that is missing here is checked at its first call. */
     List<Class<?>> idempotentClasses() {
-        return Stream.concat(
-                        checkedNames().stream().flatMap(name -> BeanClassCheck.load(name).stream()),
-                        discovered.stream().flatMap(all -> all.idempotentClasses().stream()))
+        Stream<Class<?>> checkedClasses = checkedNames().stream().flatMap(name -> BeanClassCheck.load(name).stream());
+        Stream<Class<?>> discoveredClasses = discovered.stream().flatMap(all -> all.idempotentClasses().stream());
+        return Stream.concat(checkedClasses, discoveredClasses)
                 .distinct()
                 .sorted(SharedOperations.SUPERCLASSES_FIRST)
                 .toList();

@@ -22,11 +22,10 @@ public record DeployedStores(
         Stores stores = runtime.started().stores();
         // Only when all databases are open is it known which datasources lead to the same one.
         stores.datasources().all().forEach(each -> each.databases().current());
+        List<SqlDatabase> databases = stores.datasources().distinct().stream()
+                .map(each -> each.databases().current().sql().database())
+                .toList();
         return new DeployedStores(
-                stores.datasources().distinct().stream()
-                        .map(each -> each.databases().current().sql().database())
-                        .toList(),
-                stores.volatileStore(),
-                stores.custom().isPresent());
+                databases, stores.volatileStore(), stores.custom().isPresent());
     }
 }

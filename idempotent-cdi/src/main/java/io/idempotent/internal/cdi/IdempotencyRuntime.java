@@ -256,13 +256,14 @@ public class IdempotencyRuntime {
      */
     boolean isBean(Class<?> type) {
         Instance<Object> known = beans.orElseThrow();
-        return components.filter(all -> all.intercepted().contains(type)).isPresent()
-                || !known.select(type).isUnsatisfied()
-                || isBean(type, container.orElseThrow())
-                || new CdiLookup(known, container.orElseThrow())
-                        .jndi(BeanContainer.class, "java:comp/BeanManager")
-                        .filter(module -> isBean(type, module))
-                        .isPresent();
+        boolean isIntercepted =
+                components.filter(all -> all.intercepted().contains(type)).isPresent();
+        if (isIntercepted || !known.select(type).isUnsatisfied() || isBean(type, container.orElseThrow())) {
+            return true;
+        }
+        Optional<BeanContainer> ofCurrentModule =
+                new CdiLookup(known, container.orElseThrow()).jndi(BeanContainer.class, "java:comp/BeanManager");
+        return ofCurrentModule.filter(module -> isBean(type, module)).isPresent();
     }
 
     /**

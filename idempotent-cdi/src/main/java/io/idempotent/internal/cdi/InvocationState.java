@@ -150,14 +150,12 @@ final class InvocationState {
         }
         attempt.ifPresent(found -> requireTransaction(found.call().operation()));
         attempt.ifPresent(ResponseAfterAttempt::register);
-        Optional<Attempt> begun = attempt;
-        return begun.isPresent()
-                ? around(
-                        invocation,
-                        rest -> driver().inTransaction(
-                                        begun.get(),
-                                        driver().withRollback(begun.get().call().operation(), rest)))
-                : invocation.proceed();
+        Attempt begun = attempt.orElse(null);
+        if (begun == null) {
+            return invocation.proceed();
+        }
+        Operation operation = begun.call().operation();
+        return around(invocation, rest -> driver().inTransaction(begun, driver().withRollback(operation, rest)));
     }
 
     /**

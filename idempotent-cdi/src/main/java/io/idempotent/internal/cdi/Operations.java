@@ -374,13 +374,14 @@ final class Operations {
 
     private OutcomeFormat outcomes(BeanMethod method, Definition definition) {
         OutcomeFormat results = outcomes(definition, method.result());
-        return responses
-                .filter(format -> MethodCheck.replaysResponseByArguments(method, definition))
-                .filter(format -> !definition.replayStatuses().isEmpty()
-                        || !ResponseResults.areStoredBy(codec, format, method.result()))
-                .map(format -> results.withResponses(
-                        new ResponseResults(format, settings.maxResult()), definition.replayStatuses()))
-                .orElse(results);
+        if (responses.isEmpty() || !MethodCheck.replaysResponseByArguments(method, definition)) {
+            return results;
+        }
+        AnswerFormat format = responses.get();
+        if (definition.replayStatuses().isEmpty() && ResponseResults.areStoredBy(codec, format, method.result())) {
+            return results;
+        }
+        return results.withResponses(new ResponseResults(format, settings.maxResult()), definition.replayStatuses());
     }
 
     private OutcomeFormat outcomes(Definition definition, Type result) {

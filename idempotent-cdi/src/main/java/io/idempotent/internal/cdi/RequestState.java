@@ -172,11 +172,14 @@ public class RequestState {
      */
     private boolean isServedBy(Method called) {
         Method method = serving;
-        return method != null
-                && called.getName().equals(method.getName())
-                && Arrays.equals(called.getParameterTypes(), method.getParameterTypes())
-                && (method.getDeclaringClass().isAssignableFrom(called.getDeclaringClass())
-                        || called.getDeclaringClass().isAssignableFrom(method.getDeclaringClass()));
+        if (method == null
+                || !called.getName().equals(method.getName())
+                || !Arrays.equals(called.getParameterTypes(), method.getParameterTypes())) {
+            return false;
+        }
+        Class<?> servingClass = method.getDeclaringClass();
+        Class<?> calledClass = called.getDeclaringClass();
+        return servingClass.isAssignableFrom(calledClass) || calledClass.isAssignableFrom(servingClass);
     }
 
     private synchronized Optional<RequestAttempt> attempt() {

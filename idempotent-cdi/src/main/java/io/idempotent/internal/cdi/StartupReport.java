@@ -3,8 +3,9 @@
 package io.idempotent.internal.cdi;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import io.idempotent.internal.changes.DeployedOperation;
 import io.idempotent.internal.datasource.DatabasePerTenant;
 import io.idempotent.internal.datasource.Datasource;
 import io.idempotent.internal.datasource.WrongDatabaseCheck;
+import io.idempotent.internal.job.timer.Period;
 import io.idempotent.internal.monitoring.ActivityLog;
 import io.idempotent.internal.monitoring.StoreStatus;
 import io.idempotent.internal.operation.Definition;
@@ -108,14 +110,14 @@ final class StartupReport {
         try {
             // The application's first call may open the database. The connections for this report must not join that
             // call's transaction.
-            return (ServerTransactions.of(server).get().isPresent()
-                            ? server.bean(ContainerTransactions.class)
-                                    .map(OwnTransactions::new)
-                                    .orElseThrow()
-                                    .suspending(examine)
-                            : examine.call())
-                    .map(DatabaseLocation::toString)
-                    .orElse("a database");
+            boolean isInTransaction = ServerTransactions.of(server).get().isPresent();
+            Optional<DatabaseLocation> found = isInTransaction
+                    ? server.bean(ContainerTransactions.class)
+                            .map(OwnTransactions::new)
+                            .orElseThrow()
+                            .suspending(examine)
+                    : examine.call();
+            return found.map(DatabaseLocation::toString).orElse("a database");
         } catch (Exception unexamined) {
             return "a database";
         }
@@ -199,17 +201,17 @@ final class StartupReport {
     }
 
     private static String expressions(Definition definition, Method method) {
-        return Stream.of(
-                        definition.key().stream(),
-                        Arrays.stream(method.getParameters())
-                                .filter(parameter -> parameter.isAnnotationPresent(IdempotencyKey.class))
-                                .map(parameter -> "@IdempotencyKey " + parameter.getName()),
-                        definition.period().stream()
-                                .map(period -> "once per "
-                                        + period.fixed()
-                                                .map(fixed -> fixed.length().toString())
-                                                .orElse("tick")))
-                .flatMap(parts -> parts)
-                .collect(Collectors.joining(", "));
+        List<String> parts = new ArrayList<>(definition.key());
+        for (Parameter parameter : method.getParameters()) {
+            if (parameter.isAnnotationPresent(IdempotencyKey.class)) {
+                parts.add("@IdempotencyKey " + parameter.getName());
+            }
+        }
+        definition.period().ifPresent(period -> parts.add("once per " + length(period)));
+        return String.join(", ", parts);
+    }
+
+    private static String length(Period period) {
+        return period.fixed().map(fixed -> fixed.length().toString()).orElse("tick");
     }
 }

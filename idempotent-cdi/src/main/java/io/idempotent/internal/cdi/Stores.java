@@ -128,26 +128,32 @@ final class Stores {
     private Set<DatasourceName> namedBy(List<BeanMethod> methods) {
         Set<DatasourceName> names = new TreeSet<>(Comparator.comparing(DatasourceName::name));
         for (BeanMethod method : methods) {
-            // The other problems of the definition are reported when its operation is created.
-            Modules.seeing(
-                            method.beanClass(),
-                            () -> Binding.find(method.method(), method.beanClass())
-                                    .map(binding -> Definition.ofMethod(
-                                            method.method(),
-                                            binding,
-                                            DatasourceDeclarations.of(method),
-                                            SettingsReader::value,
-                                            settings,
-                                            new ArrayList<>())))
-                    .ifPresent(definition -> namedBy(definition).ifPresent(name -> {
-                        List<Problem> unsupported = check.problems(definition, name, Problem.place(method.method()));
-                        problems.addAll(unsupported);
-                        if (unsupported.isEmpty()) {
-                            names.add(name);
-                        }
-                    }));
+            Optional<Definition> definition = Modules.seeing(method.beanClass(), () -> definitionOf(method));
+            Optional<DatasourceName> name = definition.flatMap(known -> namedBy(known));
+            if (name.isEmpty()) {
+                continue;
+            }
+            List<Problem> unsupported =
+                    check.problems(definition.orElseThrow(), name.get(), Problem.place(method.method()));
+            problems.addAll(unsupported);
+            if (unsupported.isEmpty()) {
+                names.add(name.get());
+            }
         }
         return names;
+    }
+
+    private Optional<Definition> definitionOf(BeanMethod method) {
+        // The problems of the definition are reported when its operation is created.
+        List<Problem> ignored = new ArrayList<>();
+        return Binding.find(method.method(), method.beanClass())
+                .map(binding -> Definition.ofMethod(
+                        method.method(),
+                        binding,
+                        DatasourceDeclarations.of(method),
+                        SettingsReader::value,
+                        settings,
+                        ignored));
     }
 
     /** Returns the datasource of an operation, unless it uses {@code idempotent.datasource} or no database. */

@@ -114,11 +114,7 @@ public final class JobMetrics implements Consumer<IdempotencyEvent> {
                         Kind.DOUBLE_GAUGE,
                         Metrics.SECONDS,
                         "Period of a job",
-                        () -> series(name -> period(name)
-                                .flatMap(Period::fixed)
-                                .map(FixedPeriod::length)
-                                .or(() -> Optional.ofNullable(gaps.get().get(name)))
-                                .map(Metrics::seconds))),
+                        () -> series(name -> lengthOfPeriod(name, gaps).map(Metrics::seconds))),
                 new Instrument(
                         "idempotent.job.last_success",
                         Kind.LONG_GAUGE,
@@ -133,13 +129,20 @@ public final class JobMetrics implements Consumer<IdempotencyEvent> {
                         () -> series(name -> Optional.of(overdue.getOrDefault(name, UNKNOWN)))));
     }
 
+    /** Returns a job's fixed period, or else the gap between the ticks of its timer. */
+    private Optional<Duration> lengthOfPeriod(String name, Supplier<Map<String, Duration>> gaps) {
+        Optional<Duration> fixed = period(name).flatMap(Period::fixed).map(FixedPeriod::length);
+        return fixed.or(() -> Optional.ofNullable(gaps.get().get(name)));
+    }
+
     /** Returns the values of a metric, for those jobs that have one. */
     private Map<Map<String, String>, Number> series(Function<String, Optional<? extends Number>> value) {
         Map<Map<String, String>, Number> series = new HashMap<>();
-        operations.keySet().stream()
-                .filter(name -> period(name).isPresent())
-                .forEach(name ->
-                        value.apply(name).ifPresent(known -> series.put(Map.of(Metrics.OPERATION, name), known)));
+        for (String name : operations.keySet()) {
+            if (period(name).isPresent()) {
+                value.apply(name).ifPresent(known -> series.put(Map.of(Metrics.OPERATION, name), known));
+            }
+        }
         return series;
     }
 

@@ -71,16 +71,22 @@ public record EjbDescriptor(Map<String, ApplicationException> applicationExcepti
         if (!IN_WAR.matcher(root).matches()) {
             return List.of(root + "META-INF/ejb-jar.xml");
         }
-        return Stream.concat(
-                        Stream.of(root),
-                        beanClass.getClassLoader().resources("").map(URL::toExternalForm))
-                .map(IN_WAR::matcher)
-                .filter(Matcher::matches)
-                .map(found -> found.group(1))
-                .map(war -> war.contains("!") ? war : war.replaceFirst("^\\w*jar:", ""))
-                .map(war -> war + "WEB-INF/ejb-jar.xml")
+        Stream<String> otherRoots = beanClass.getClassLoader().resources("").map(URL::toExternalForm);
+        return Stream.concat(Stream.of(root), otherRoots)
+                .flatMap(each -> descriptorOfWar(each).stream())
                 .distinct()
                 .toList();
+    }
+
+    /** Returns where the descriptor of a WAR is, if this root of the class path is inside a WAR. */
+    private static Optional<String> descriptorOfWar(String root) {
+        Matcher inWar = IN_WAR.matcher(root);
+        if (!inWar.matches()) {
+            return Optional.empty();
+        }
+        String war = inWar.group(1);
+        String directory = war.contains("!") ? war : war.replaceFirst("^\\w*jar:", "");
+        return Optional.of(directory + "WEB-INF/ejb-jar.xml");
     }
 
     private static Optional<EjbDescriptor> read(String location) throws IOException, XMLStreamException {

@@ -74,15 +74,19 @@ public final class MultiTenantJpa {
     }
 
     private static Optional<String> inFile(String name, String content) {
-        Optional<String> sign = name.endsWith(".class")
-                ? ANNOTATIONS.stream()
-                        .filter(annotation -> content.contains("L" + annotation.replace('.', '/') + ";"))
-                        .map(annotation -> "@" + annotation)
-                        .findFirst()
-                : IN_XML.matcher(XML_COMMENT.matcher(content).replaceAll(""))
-                        .results()
-                        .map(MatchResult::group)
-                        .findFirst();
+        Optional<String> sign = name.endsWith(".class") ? inClassFile(content) : inXml(content);
         return sign.map(found -> found + " in " + name);
+    }
+
+    private static Optional<String> inClassFile(String content) {
+        return ANNOTATIONS.stream()
+                .filter(annotation -> content.contains("L" + annotation.replace('.', '/') + ";"))
+                .map(annotation -> "@" + annotation)
+                .findFirst();
+    }
+
+    private static Optional<String> inXml(String content) {
+        String withoutComments = XML_COMMENT.matcher(content).replaceAll("");
+        return IN_XML.matcher(withoutComments).results().map(MatchResult::group).findFirst();
     }
 }

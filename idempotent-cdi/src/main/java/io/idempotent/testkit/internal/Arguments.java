@@ -31,10 +31,15 @@ record Arguments(String url, Optional<String> schema, TablePrefix prefix, Durati
      */
     static Optional<Arguments> parse(List<String> words, Map<String, String> environment) {
         return CommandLine.parse(words, Set.of(SECONDS, CommandLine.TABLE_PREFIX))
-                .filter(line -> Set.of(1, 2).contains(line.operands().size())
-                        && line.operands().get(0).startsWith("jdbc:")
-                        && seconds(line).matches("[1-9]\\d{0,5}"))
+                .filter(Arguments::isValid)
                 .map(line -> of(line, environment));
+    }
+
+    private static boolean isValid(CommandLine line) {
+        List<String> operands = line.operands();
+        boolean hasUrl =
+                Set.of(1, 2).contains(operands.size()) && operands.get(0).startsWith("jdbc:");
+        return hasUrl && seconds(line).matches("[1-9]\\d{0,5}");
     }
 
     private static String seconds(CommandLine line) {
