@@ -25,7 +25,7 @@ import jakarta.json.bind.annotation.JsonbTransient;
 final class SampleResults {
     private SampleResults() {}
 
-    /** As in textbooks. */
+    /** Has private fields with getters, and no setters. */
     public static class GettersOnly {
         private String number;
         private BigDecimal total;
@@ -46,7 +46,7 @@ final class SampleResults {
         }
     }
 
-    /** As Lombok makes them with fluent accessors. */
+    /** Has accessors without the prefixes get and set, like those of Lombok's fluent style. */
     public static class Fluent {
         private String number;
         private List<String> lines = new ArrayList<>();
@@ -87,7 +87,7 @@ final class SampleResults {
         }
     }
 
-    /** Computes more than it has, some of it anew each time. */
+    /** Has getters without fields. One of them returns another value at each call. */
     public static class Computing extends GettersOnly {
         private static final AtomicInteger CALLS = new AtomicInteger();
 
@@ -110,7 +110,7 @@ final class SampleResults {
         }
     }
 
-    /** Getters as Lombok and people spell them. */
+    /** Has getters whose capitals differ from the names of their fields. */
     public static class Spelled {
         private String xId = "";
         private String url = "";
@@ -136,7 +136,7 @@ final class SampleResults {
         }
     }
 
-    /** Never tells null. */
+    /** Has a getter that returns an empty list if its field is null. */
     public static class Polite {
         private List<String> lines;
 
@@ -171,7 +171,7 @@ final class SampleResults {
         }
     }
 
-    /** As Lombok's Value and Kotlin's data classes are to Java. */
+    /** Has only a constructor with all fields, like a Lombok value class or a Kotlin data class. */
     public static final class AllArguments {
         private final String number;
 
@@ -230,7 +230,7 @@ final class SampleResults {
         public Parent parent;
     }
 
-    /** Stands for Jackson's: what counts is its name. */
+    /** Replaces Jackson's annotation, which the library recognizes by its simple name. */
     @Retention(RetentionPolicy.RUNTIME)
     @interface JsonIgnore {}
 
@@ -271,7 +271,7 @@ final class SampleResults {
     @Retention(RetentionPolicy.RUNTIME)
     @interface JsonProperty {}
 
-    /** What Panache makes of an entity with a public field. */
+    /** Has the accessors and annotations that Panache generates for an entity's public field. */
     public static class PanacheAccount {
         @XmlTransient
         protected String owner = "A";
@@ -303,7 +303,7 @@ final class SampleResults {
     @JsonIgnoreProperties(value = "owner", allowGetters = true)
     public record ReadOnlyComponent(String owner) {}
 
-    /** Says it once for all that implement it. */
+    /** Hides the PIN in every class that implements this interface. */
     public interface Protected {
         @JsonIgnore
         String getPin();
@@ -369,7 +369,7 @@ final class SampleResults {
         private static final long serialVersionUID = 1L;
     }
 
-    /** Equal by its number, as entities are, whatever else is in it. */
+    /** Has an {@code equals} that compares only the number, as an entity compares only its id. */
     public static class Entity {
         public long number = 1;
         String secret = "";
@@ -385,7 +385,7 @@ final class SampleResults {
         }
     }
 
-    /** As many entities are: the parts are in a set, and have no {@code equals}. */
+    /** Has a set whose elements have no {@code equals}, as many entities do. */
     public static class Parcel {
         public Set<Part> parts = new HashSet<>();
 
@@ -413,7 +413,7 @@ final class SampleResults {
 
     public static class FragilePart extends Part {}
 
-    /** Hides what it has inherited. */
+    /** Hides a property of its superclass from JSON. */
     @JsonIgnoreProperties("article")
     public static class SecretPart extends Part {
         protected SecretPart() {}

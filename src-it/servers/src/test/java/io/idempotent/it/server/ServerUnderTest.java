@@ -10,24 +10,24 @@ import java.util.Optional;
 /** A server that runs applications with the two jars. */
 public interface ServerUnderTest extends AutoCloseable {
 
-    /** What it is, also where it cannot be started. */
+    /** Describes the server, even if it cannot start on this machine. */
     Description description();
 
-    /** Why it cannot run here, or an empty text. */
+    /** Returns why the server cannot run on this machine, or an empty string if it can. */
     String missing();
 
     /**
-     * Starts it with applications, and returns when those that must deploy answer.
+     * Starts the server with applications, and returns when those that must deploy respond.
      *
      * @param environment variables from which the applications read their configuration
-     * @param deployments what runs on it
+     * @param deployments the applications to deploy
      */
     void start(Map<String, String> environment, List<Deployment> deployments);
 
-    /** Where an application responds; ends with a slash. */
+    /** Returns the base URI of an application, which ends with a slash. */
     URI address(Deployment deployment);
 
-    /** The path of its OpenAPI document; empty if it has no MicroProfile OpenAPI. */
+    /** Returns the path of the OpenAPI document, or empty if the server has no MicroProfile OpenAPI. */
     default Optional<String> openApiPath() {
         return Optional.of("/openapi");
     }
@@ -42,11 +42,11 @@ public interface ServerUnderTest extends AutoCloseable {
     void close();
 
     /**
-     * A server in words.
+     * Identifies a server in the test reports.
      *
-     * @param name of the server
-     * @param version of the server
-     * @param jdk that runs it
+     * @param name the server's name
+     * @param version the server's version
+     * @param jdk the JDK that runs the server
      */
     record Description(String name, String version, String jdk) {}
 }
