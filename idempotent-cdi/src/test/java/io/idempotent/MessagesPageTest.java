@@ -20,7 +20,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** {@code docs/messages.md} has each message that the code of both jars has, in the same words, and no other. */
 class MessagesPageTest {
     private static final Path ROOT = Path.of(System.getProperty("basedir", ".")).resolve("..");
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| <a id=\"(\\d{3})\"></a>\\1 \\| (.*?) \\|.*\\|$");
+    private static final Pattern ROW =
+            Pattern.compile("(?m)^\\| <a id=\"(\\d{3})\"></a>\\1 \\| (.*?) \\| (.*?) \\| (.*?) \\|$");
+
+    private static final Pattern SENTENCES = Pattern.compile("\\[?[A-Z`].*\\.");
 
     private static final Pattern NUMBER = Pattern.compile("\"(?:IDEMPOTENT-|(?=\\d{3}\"))(\\d{3})");
 
@@ -48,15 +51,17 @@ class MessagesPageTest {
     private static final String CODE = code("idempotent-cdi");
     private static final String HTTP_CODE = code("idempotent-jaxrs-filter");
 
-    /** A row: the number, and the parts of the message that never differ. */
-    private record Row(String number, List<String> words) {}
+    /** A row: the number, what is wrong, what to do, and the parts of the message that never differ. */
+    private record Row(String number, String fault, String remedy, List<String> words) {}
 
     private static List<Row> rows() {
         return ROW.matcher(text(ROOT.resolve("docs/messages.md")))
                 .results()
                 .map(row -> new Row(
                         row.group(1),
-                        Arrays.stream(row.group(2).split("…"))
+                        row.group(2),
+                        row.group(3),
+                        Arrays.stream(row.group(4).split("…"))
                                 .map(String::strip)
                                 .filter(words -> words.length() > 2)
                                 .toList()))
@@ -78,6 +83,14 @@ class MessagesPageTest {
     void page_isSortedByNumber_andQuotesEachMessage() {
         assertThat(rows().stream().map(Row::number).toList()).isSorted();
         assertThat(rows()).noneMatch(row -> row.words().isEmpty());
+    }
+
+    @Test
+    void page_statesEachFaultAndRemedy_inSentences() {
+        assertThat(rows()).allSatisfy(row -> {
+            assertThat(row.fault()).matches(SENTENCES);
+            assertThat(row.remedy()).matches(SENTENCES);
+        });
     }
 
     @Test
