@@ -55,6 +55,7 @@ class LinksTest {
             "docs/guide/testing.md#jakarta-data",
             "docs/guide/testing.md#quarkus",
             "docs/guide/testing.md#what-idempotenttest-cannot-run",
+            "docs/how-to/scheduled-jobs.md#start-a-job-by-hand",
             "docs/how-to/several-datasources.md",
             "docs/internals/digest.md",
             "docs/messages.md",

@@ -370,7 +370,9 @@ class OrdinaryBeansTest {
                 .containsExactly("IDEMPOTENT-158 " + PLACE + "SecuredDesk#pay(String): the interceptor " + PLACE
                         + "LateCheck seems to check authorization, but runs for first calls only, so unauthorized"
                         + " callers would get the result of a known key; give it"
-                        + " @Priority(Interceptor.Priority.PLATFORM_BEFORE), or set includePrincipal = true");
+                        + " @Priority(Interceptor.Priority.PLATFORM_BEFORE), or set includePrincipal = true if the"
+                        + " method may run once for each user. A retry may then not match its earlier record, so"
+                        + " deploy that change when no retry is pending");
     }
 
     @Test

@@ -171,7 +171,10 @@ class ProgramFaultsTest {
 
     private static String sameName(String place, String name, String first) {
         return problem(
-                109, place, "has the operation name '" + name + "' of " + PLACE + first + "; give each its own 'name'");
+                109,
+                place,
+                "has the operation name '" + name + "' of " + PLACE + first + "; give each its own"
+                        + " 'name'. A method that already has records keeps this name");
     }
 
     @Test
@@ -251,7 +254,8 @@ class ProgramFaultsTest {
                         "Staged#pay(String)",
                         "the operation is durable, but the work of a CompletionStage or Uni runs outside the method's"
                                 + " transaction, so a crash leaves its outcome unknown. Set 'recovery': RETRY runs"
-                                + " the method again, RECONCILE asks your Reconciler bean"));
+                                + " the method again, RECONCILE asks your Reconciler bean. A retry repeats a remote"
+                                + " call, even after a rollback, so choose RECONCILE unless that is harmless"));
     }
 
     @Test
@@ -372,7 +376,8 @@ class ProgramFaultsTest {
                                 + " outcome unknown. Use @Transactional(rollbackOn = Exception.class); a constraint"
                                 + " violation may then be thrown at the commit, outside the method's own catch,"
                                 + " unless it calls flush(). Or set 'recovery': RETRY runs the method again,"
-                                + " RECONCILE asks your Reconciler bean"));
+                                + " RECONCILE asks your Reconciler bean. A retry repeats a remote call, even after a"
+                                + " rollback, so choose RECONCILE unless that is harmless"));
     }
 
     @Test
@@ -472,6 +477,7 @@ class ProgramFaultsTest {
                 .containsExactly("IDEMPOTENT-109 io.idempotent.deployment.ProgramFaultsTest$Inherited#pay(String): is"
                         + " inherited by several beans, whose calls would replay each other's results under the name"
                         + " 'inherited'; put @Idempotent on each of these classes instead, without a 'name'. It then"
-                        + " applies to all their methods");
+                        + " applies to all their methods. A bean that already has records must instead override the"
+                        + " method, and keep this name");
     }
 }

@@ -70,7 +70,8 @@ class ReconciledProgramsTest {
                         120,
                         Forgetting.class,
                         "recovery = RECONCILE needs a database, since neither Redis nor a store bean retains calls in doubt;"
-                                + " set idempotent.datasource and remove 'durability', or choose another recovery"));
+                                + " set idempotent.datasource and remove 'durability', or choose another recovery if"
+                                + " a retry may repeat the method's effect"));
     }
 
     @Test

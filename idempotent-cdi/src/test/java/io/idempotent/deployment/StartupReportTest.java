@@ -154,7 +154,8 @@ class StartupReportTest {
                 .singleElement()
                 .asString()
                 .startsWith("IDEMPOTENT-395")
-                .endsWith("set idempotent.datasource=orders");
+                .endsWith("set idempotent.datasource=orders. A retry may then not match its earlier record, so"
+                        + " deploy that change when no retry is pending");
     }
 
     @Test

@@ -59,7 +59,8 @@ final class EndingWarnings {
                             Message.ERROR_STATUS_RECORDED,
                             "the method returned an error status, and the call is recorded as finished, so a retry with its key does not run."
                                     + (state.transaction() instanceof TransactionState.None
-                                            ? " Set recovery = RETRY, or call markNotDone()"
+                                            ? " Set recovery = RETRY, or call markNotDone(), but only if a retry may"
+                                                    + " repeat what the method has done"
                                             : ROLL_BACK));
         }
         if (!attempt.innerCalls().areDone()) {
@@ -67,7 +68,8 @@ final class EndingWarnings {
                     .once(
                             Message.INNER_CALL_NOT_DONE,
                             "the call is recorded as done, but an idempotent call within it was not, for example after markNotDone()."
-                                    + " A retry never reaches that call. Call markNotDone() in the outer method, too");
+                                    + " A retry never reaches that call. Call markNotDone() in the outer method,"
+                                    + " too, if a retry may repeat what that method does outside its transaction");
         }
     }
 
@@ -85,7 +87,8 @@ final class EndingWarnings {
                             Message.EXCEPTION_NOT_STORED,
                             "an exception in replayOn was rolled back with the call's claim, so a retry runs"
                                     + " again. To store it, let its transaction commit: annotate it with"
-                                    + " @ApplicationException");
+                                    + " @ApplicationException. The method's writes then commit, too, so throw it"
+                                    + " before the first write");
         }
         boolean hasCommitted =
                 state.transaction().endedAs(End.COMMITTED) || state.start().endedAs(End.COMMITTED);

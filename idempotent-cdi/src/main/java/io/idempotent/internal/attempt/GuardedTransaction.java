@@ -41,7 +41,8 @@ public final class GuardedTransaction {
     private static final String LOST =
             "the database rolled the call back after it had returned, as it does after a deadlock, so the rest of the caller's"
                     + " transaction is rolled back, too. If you catch such an SQLException, call setRollbackOnly()."
-                    + " If a savepoint undid the call, the database offers no proof of that: suppress this check";
+                    + " If a savepoint undid the call, the database offers no proof of that: suppress this check,"
+                    + " but only if no code catches a deadlock and goes on";
     private static final String CHECK_FAILED =
             "the database reported an error before the commit, so the transaction is rolled back. Retry it.";
     private static final String UNDONE =

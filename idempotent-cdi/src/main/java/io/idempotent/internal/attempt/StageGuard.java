@@ -138,6 +138,7 @@ final class StageGuard {
                         "its transaction seems to use another datasource without XA, and the database did not rule"
                                 + " out a caught SQL error. That check may have failed a call, and is off until a"
                                 + " restart. End the sessions that are 'idle in transaction (aborted)', or suppress"
-                                + " this warning to turn the check off from the start");
+                                + " this warning to turn the check off from the start if no code catches an"
+                                + " SQLException and goes on");
     }
 }

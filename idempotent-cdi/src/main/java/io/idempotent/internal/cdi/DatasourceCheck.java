@@ -41,11 +41,14 @@ record DatasourceCheck(boolean hasTransactions, boolean isPerTenant) {
         }
         if (isPerTenant) {
             return Optional.of("TenantDatabases lists and routes only the databases of idempotent.datasource; remove"
-                    + " the operation's datasource, or deploy the operation in an application of its own");
+                    + " the operation's datasource if it writes to the tenant's database, or else deploy the"
+                    + " operation in an application of its own");
         }
         if (definition.type() == KeyType.TOKEN) {
             return Optional.of("all one-time tokens are stored in idempotent.datasource, or a token could be used once"
-                    + " in each database; set idempotent.datasource=" + named.name() + ", or choose KeyType.HEADER");
+                    + " in each database; choose KeyType.HEADER, or set idempotent.datasource=" + named.name()
+                    + " if all other operations name their datasources"
+                    + Problem.HIDES_RECORDS);
         }
         return Optional.empty();
     }

@@ -230,8 +230,9 @@ public class HttpBridge implements Bridge {
             throw new Problem(
                             Message.RESOURCE_NOT_A_BEAN,
                             Problem.place(method),
-                            "the operation is durable, but the resource is not a CDI bean; give its class a scope, or"
-                                    + " make the operation " + Durability.VOLATILE)
+                            "the operation is durable, but the resource is not a CDI bean; give its class a scope,"
+                                    + " or make the operation " + Durability.VOLATILE
+                                    + " if a retry after a crash may repeat its writes")
                     .refusal(idempotent.name());
         }
         return RequestMode.ALONE;

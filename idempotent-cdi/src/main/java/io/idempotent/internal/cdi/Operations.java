@@ -59,8 +59,9 @@ import io.idempotent.spi.ResultCodec;
 final class Operations {
     private static final String NOT_TRANSACTIONAL =
             "can run outside of a transaction, so a crash can leave its outcome unknown. Choose the transaction"
-                    + " boundary REQUIRED or REQUIRES_NEW, or set 'recovery': RETRY runs the method again, RECONCILE asks your Reconciler"
-                    + " bean";
+                    + " boundary REQUIRED or REQUIRES_NEW, or set 'recovery': RETRY runs the method again, RECONCILE"
+                    + " asks your Reconciler bean. A retry repeats a remote call, even after a rollback, so choose"
+                    + " RECONCILE unless that is harmless";
 
     private final Settings settings;
     private final Stores stores;

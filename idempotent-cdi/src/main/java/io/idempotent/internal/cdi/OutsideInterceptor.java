@@ -260,8 +260,8 @@ public class OutsideInterceptor implements Serializable {
                     .once(
                             Message.REACTIVE_TRANSACTION,
                             "is called in a reactive transaction, and is recorded as done before that commits. After a"
-                                    + " rollback its changes are lost, and a retry does not run. Move @Idempotent to the"
-                                    + " method that begins the transaction");
+                                    + " rollback its changes are lost, and a retry does not run. Move @Idempotent to"
+                                    + " the method that begins the transaction, and keep the operation's name and key");
         }
     }
 

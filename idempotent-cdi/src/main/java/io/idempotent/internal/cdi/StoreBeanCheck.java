@@ -28,7 +28,8 @@ final class StoreBeanCheck {
             String text = server.has(IdempotencyStore.class)
                     ? "there are several beans of type IdempotencyStore; give exactly one the qualifier @Default"
                     : "there is no bean of type io.idempotent.spi.IdempotencyStore; make your store an"
-                            + " @ApplicationScoped bean, or replace this setting with idempotent.datasource";
+                            + " @ApplicationScoped bean, or replace this setting with idempotent.datasource if your"
+                            + " methods write to that datasource";
             problems.add(new Problem(Message.NO_STORE_BEAN, PLACE, text));
             return Optional.empty();
         }
@@ -53,7 +54,8 @@ final class StoreBeanCheck {
                     PLACE,
                     "the store bean's completesInTransaction() is false, so a call could commit without its record and"
                             + " run again; let the store write in the method's transaction, as TransactionContract"
-                            + " checks, or remove this setting to use it as a volatile store"));
+                            + " checks, or remove this setting to use it as a volatile store if a retry after a"
+                            + " crash may repeat a call"));
         }
         return new CustomStore(bean);
     }
@@ -72,7 +74,8 @@ final class StoreBeanCheck {
                     Message.DATASOURCE_BESIDE_CUSTOM_STORE,
                     PLACE,
                     "idempotent.datasource is set, too, but records must be in the one database that your methods write"
-                            + " to; remove idempotent.datasource, or remove this setting if they write there"));
+                            + " to; remove idempotent.datasource, or remove this setting if they write there"
+                            + Problem.HIDES_RECORDS));
         }
         if (server.has(TenantDatabases.class)) {
             problems.add(new Problem(

@@ -182,7 +182,9 @@ final class Stores {
                     Message.VOLATILE_BESIDE_DATASOURCES,
                     place,
                     "names no datasource, and there is no default one, so its records do not commit with its writes; name"
-                            + " the datasource that it writes to, or set durability = VOLATILE"));
+                            + " the datasource that it writes to, or set durability = VOLATILE if a retry after a"
+                            + " crash may repeat its writes. A new datasource has no earlier records, so deploy it"
+                            + " when no retry is pending"));
         }
         return hasDurableStore() || volatileStore.isPresent()
                 ? List.of()
@@ -312,7 +314,8 @@ final class Stores {
                     Message.UNUSABLE_DATASOURCE,
                     "idempotent.datasource",
                     "this server has no Jakarta Transactions, which durable operations need; use a server that has"
-                            + " them, or replace this setting with idempotent.redis.address and remove @Transactional");
+                            + " them, or replace this setting with idempotent.redis.address and remove"
+                            + " @Transactional if a retry after a crash may repeat a call");
             return Optional.empty();
         }
         return settings.datasource();

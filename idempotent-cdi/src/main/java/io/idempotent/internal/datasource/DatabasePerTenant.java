@@ -94,11 +94,13 @@ public final class DatabasePerTenant implements Databases {
                             "needs a TenantResolver, which tells the library in whose database a call runs; let the same bean implement it"));
         }
         if (settings.schemaName().isPresent()) {
-            problems.add(
-                    new Problem(
-                            Message.ONE_SCHEMA_FOR_TENANTS,
-                            "idempotent.sql.schema-name",
-                            "names one schema for all tenants, but TenantDatabases gives each tenant its own tables; remove one of the two"));
+            problems.add(new Problem(
+                    Message.ONE_SCHEMA_FOR_TENANTS,
+                    "idempotent.sql.schema-name",
+                    "names one schema for all tenants, but TenantDatabases gives each tenant its own"
+                            + " tables; remove one of the two: this setting if the datasource routes by"
+                            + " tenant, and otherwise the bean"
+                            + Problem.HIDES_RECORDS));
         }
         return problems;
     }

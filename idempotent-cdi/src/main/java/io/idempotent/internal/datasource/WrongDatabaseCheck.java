@@ -32,7 +32,8 @@ public record WrongDatabaseCheck(ServerLookup server, String datasource, Databas
                     PLACE,
                     "is " + datasource
                             + ", but no persistence unit uses that database, so the records are not stored with your"
-                            + " data; set idempotent.datasource=" + String.join(" or ", ofUnits)));
+                            + " data; set idempotent.datasource=" + String.join(" or ", ofUnits)
+                            + Problem.HIDES_RECORDS));
         }
         if (ServerNames.isTemporaryDatabase(records.url()) && isDefault()) {
             warnings.add(

@@ -44,7 +44,7 @@ final class CheckedExceptionCheck {
                         Message.UNREADABLE_EJB_DESCRIPTOR,
                         "the ejb-jar.xml of its module cannot be read (" + failure + "), so an application exception"
                                 + " that only this file declares rolls back. Annotate the exception with"
-                                + " @ApplicationException"));
+                                + " @ApplicationException, and give it the same 'rollback' as in that file"));
         boolean mayOwnTransaction = !method.alwaysJoins()
                 || rules.start() == Start.FOR_EACH_CALL
                 || rules.asksEjbContainer()

@@ -38,7 +38,9 @@ public final class ContentKeyCheck {
                     Message.PARAMETER_OUTSIDE_CONTENT_KEY,
                     "calls that differ only in " + String.join(" or ", outside)
                             + " have one content key, so the second is lost; add a part #{content(...)} for each to 'key',"
-                            + " with an upload as a byte[]. Suppress this warning for a value that the user does not submit, such as the time");
+                            + " with an upload as a byte[]. That changes the key, so deploy it when no retry is"
+                            + " pending. Suppress this warning for a value that the user does not submit, such as"
+                            + " the time");
         }
     }
 

@@ -169,11 +169,14 @@ public final class DefinitionCheck {
             rejectIf(
                     definition.whenSucceeded() == WhenSucceeded.RUN_AGAIN,
                     Message.PERIOD_CONFLICT,
-                    "'period' cannot be combined with RUN_AGAIN, which stores no run; remove 'whenSucceeded'");
+                    "'period' cannot be combined with RUN_AGAIN, which stores no run; remove 'whenSucceeded' to skip"
+                            + " further calls within the period, or remove 'period' to keep a lock");
             rejectIf(
                     definition.recovery() == Recovery.RECONCILE,
                     Message.PERIOD_CONFLICT,
-                    "'period' cannot be combined with RECONCILE, since all runs have the same key; remove 'recovery'");
+                    "'period' cannot be combined with RECONCILE, since all runs have the same key; move the remote"
+                            + " call to another bean's method that has RECONCILE and a key for the work, and then"
+                            + " remove 'recovery'");
         }
     }
 
@@ -261,7 +264,8 @@ public final class DefinitionCheck {
                 Message.DATASOURCE_BESIDE_CUSTOM_STORE,
                 "names a datasource, but idempotent.store=custom stores all durable records in the store bean; remove"
                         + " the operation's datasource if it writes to that bean's database, or else replace that"
-                        + " setting with idempotent.datasource");
+                        + " setting with idempotent.datasource"
+                        + Problem.HIDES_RECORDS);
         notTransactional
                 .filter(why -> definition.recovery() == Recovery.UNSPECIFIED && !definition.hasPeriod())
                 .ifPresent(why ->
@@ -289,8 +293,8 @@ public final class DefinitionCheck {
                 .rejectIf(
                         needsReservation,
                         Message.CLAIMED_WITH_WAIT,
-                        "durability = CLAIMED cannot wait, and stores nothing after a rollback; remove WAIT, 'replayOn'"
-                                + " and RECONCILE, or choose DURABLE");
+                        "durability = CLAIMED cannot wait, and stores nothing after a rollback; choose DURABLE, or"
+                                + " remove WAIT, 'replayOn' and RECONCILE if a retry may run after any rollback");
     }
 
     /**
@@ -322,14 +326,17 @@ public final class DefinitionCheck {
                     place,
                     "recovery = RECONCILE needs the library's SQL store, because a custom store cannot list calls in"
                             + " doubt; set recovery = RETRY if the remote system deduplicates by a child key, or"
-                            + " replace idempotent.store=custom with idempotent.datasource"));
+                            + " replace idempotent.store=custom with idempotent.datasource if your methods write to"
+                            + " that datasource"
+                            + Problem.HIDES_RECORDS));
             return;
         }
         rejectIf(
                 definition.durability() == Durability.VOLATILE,
                 Message.RECONCILE_WITHOUT_DATABASE,
                 "recovery = RECONCILE needs a database, since neither Redis nor a store bean retains calls in doubt;"
-                        + " set idempotent.datasource and remove 'durability', or choose another recovery");
+                        + " set idempotent.datasource and remove 'durability', or choose another recovery if a retry"
+                        + " may repeat the method's effect");
         int beans = context.reconcilers().applyAsInt(definition.name());
         String bean = "a bean of type io.idempotent.spi.Reconciler with @Reconciles(\"" + definition.name() + "\")";
         rejectIf(beans == 0, Message.NO_RECONCILER, "recovery = RECONCILE needs " + bean + ", but there is none");

@@ -89,7 +89,8 @@ public record DeploymentContext(
                                 ? "is inherited by several beans, whose calls would replay each other's results under"
                                         + " the name '"
                                         + name + "'; put @Idempotent on each of these classes instead, without a"
-                                        + " 'name'. It then applies to all their methods"
+                                        + " 'name'. It then applies to all their methods. A bean that already has"
+                                        + " records must instead override the method, and keep this name"
                                 : "has the operation name '" + name + "' of " + place(name, first) + "; "
                                         + ownNames(name, first, owner)));
     }
@@ -121,7 +122,7 @@ public record DeploymentContext(
                     + name + "-" + other.method().getName()
                     + "\", ...). A method that already has records keeps the name '" + name + "'";
         }
-        return "give each its own 'name'";
+        return "give each its own 'name'. A method that already has records keeps this name";
     }
 
     /**

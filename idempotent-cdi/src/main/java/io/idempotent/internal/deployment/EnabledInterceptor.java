@@ -53,7 +53,9 @@ public record EnabledInterceptor(String name, @Nullable Integer priority, Set<St
                 Problem.place(method.method()),
                 "the interceptor " + name + " seems to check authorization, but runs for first"
                         + " calls only, so unauthorized callers would get the result of a known key; give it"
-                        + " @Priority(Interceptor.Priority.PLATFORM_BEFORE), or set includePrincipal = true"));
+                        + " @Priority(Interceptor.Priority.PLATFORM_BEFORE), or set includePrincipal = true if the"
+                        + " method may run once for each user"
+                        + Problem.HIDES_RECORDS));
     }
 
     private boolean intercepts(BeanMethod method) {

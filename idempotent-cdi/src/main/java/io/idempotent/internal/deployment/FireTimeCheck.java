@@ -37,7 +37,8 @@ final class FireTimeCheck {
                 definition.followsSchedule() && !method.isEjb() && !Schedulers.reportsTicksTo(method.method()),
                 Message.NO_SCHEDULER,
                 "period = \"schedule\" needs the next tick, but no EJB timer or single Quarkus trigger calls the method."
-                        + " Pass the scheduler's Timer or ScheduledExecution as a parameter, or set 'period' to a duration");
+                        + " Pass the scheduler's Timer or ScheduledExecution as a parameter, or set 'period' to a"
+                        + " duration, which silently skips further calls within that time, even a start by hand");
         boolean hasSeveralSchedules = definition.followsSchedule() && Schedulers.declaresSeveralTimers(method.method());
         check.warnIf(
                 definition.hasPeriod()
@@ -45,7 +46,8 @@ final class FireTimeCheck {
                         && (hasSeveralSchedules || mayServeSeveralJobs(method.method())),
                 Message.SEVERAL_TIMERS,
                 "the method may serve several timers, but has no key, so only one of them runs in each period. Add a key that"
-                        + " names the job, such as key = \"#{timer.info}\", or a constant one if there is only one job");
+                        + " names the job, such as key = \"#{timer.info}\", or a constant one if there is only one"
+                        + " job. Stop all nodes before you deploy a new key, or the job can run twice at once");
         List<String> times = SchedulerArguments.timesIn(keys, method.method());
         if (times.isEmpty()) {
             return;

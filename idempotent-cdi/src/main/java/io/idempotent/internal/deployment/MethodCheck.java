@@ -39,7 +39,8 @@ public final class MethodCheck {
             "org.eclipse.microprofile.faulttolerance.Asynchronous");
 
     private static final String SET_RECOVERY =
-            "'recovery': RETRY runs the method again, RECONCILE asks your Reconciler bean";
+            "'recovery': RETRY runs the method again, RECONCILE asks your Reconciler bean. A retry repeats a remote"
+                    + " call, even after a rollback, so choose RECONCILE unless that is harmless";
     private static final String ADD_A_TRANSACTION = "Use @Transactional(rollbackOn = Exception.class)";
     private static final String ADD_A_TRANSACTION_TO_AN_EJB =
             "Use container-managed transactions with @TransactionAttribute(REQUIRED)";
@@ -301,8 +302,11 @@ public final class MethodCheck {
     private void withoutRequest() {
         String unused =
                 "'keyHeader' and 'anonymous' have no effect on a key from the arguments, which needs no authentication"
-                        + " unless includePrincipal = true; remove them, or set type = HEADER and remove 'key'. Only"
-                        + " anonymous = ALLOW applies to a key that callers share, if you set idempotent.defaults=1.3";
+                        + " unless includePrincipal = true; remove them, and keep anonymous callers out with"
+                        + " @RolesAllowed if you need to. Only anonymous = ALLOW applies to a key that callers"
+                        + " share, if you set idempotent.defaults=1.3. If the client's key identifies the work, set"
+                        + " type = HEADER and remove 'key'"
+                        + Problem.HIDES_RECORDS;
         // An unused attribute is harmless, unless it promises to keep anonymous callers out.
         boolean admitsAnonymous = definition.anonymous() == AnonymousAccess.REJECT && !definition.includePrincipal();
         boolean declaresOneCaller = definition.anonymous() == AnonymousAccess.ALLOW

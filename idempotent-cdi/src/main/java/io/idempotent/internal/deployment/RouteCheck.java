@@ -41,7 +41,8 @@ public final class RouteCheck {
                     Problem.place(method.method()),
                     "differs from " + Problem.place(other.method())
                             + " only in its media types, so one key runs each of them once. Write one method with all types in"
-                            + " @Produces and @Consumes, or move @Idempotent to a bean that both call"));
+                            + " @Produces and @Consumes, or move @Idempotent to a bean that both call"
+                            + Problem.HIDES_RECORDS));
         }
     }
 

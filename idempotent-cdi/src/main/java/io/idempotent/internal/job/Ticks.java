@@ -198,7 +198,8 @@ public final class Ticks {
                         Message.RECORD_OF_UNKNOWN_AGE,
                         "the record of an earlier run blocks the job for another " + Durations.readable(remaining)
                                 + ", which is beyond its next run, and the store does not know when that run began."
-                                + " To apply a changed period or schedule at once, give the operation another name");
+                                + " Wait until the record expires. Only if the job may repeat its last run, stop all"
+                                + " nodes and give the operation another name");
     }
 
     /**

@@ -20,6 +20,7 @@ import io.idempotent.internal.key.KeyTemplate.Argument;
 import io.idempotent.internal.key.KeyTemplate.CallKey;
 import io.idempotent.internal.key.KeyTemplate.Part;
 import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.types.DeclaredTypes;
 import org.jspecify.annotations.Nullable;
 
@@ -152,7 +153,8 @@ public final class CollisionWarnings {
                         Message.UNSET_PROTOBUF_FIELD,
                         unset.part()
                                 + " reads an unset protobuf field, which counts as its default value; if the two differ for you,"
-                                + " pass the field as a parameter that is null when it is unset");
+                                + " pass the field as a parameter that is null when it is unset"
+                                + Problem.HIDES_RECORDS);
             } else if (risk instanceof CollisionRisk.OmittedType omitted) {
                 String other = remember(List.of(operation, omitted.position(), omitted.layout()), omitted.type());
                 if (other != null && !other.equals(omitted.type())) {
@@ -203,6 +205,8 @@ public final class CollisionWarnings {
 
     private static String sameForm(String types) {
         return types + ", which count as equal if their values are, so one can get the other's result; add a part that"
-                + " names the type and suppress this warning, or, in a payload, give their components different names";
+                + " names the type and suppress this warning, or, in a payload, give their components different"
+                + " names"
+                + Problem.HIDES_RECORDS;
     }
 }

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import io.idempotent.internal.key.KeyTemplate.Argument;
 import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.types.DeclaredTypes;
 
 /**
@@ -77,6 +78,7 @@ public record ContentParts(KeyTemplate keys) {
                 Message.SERVER_STATE_IN_CONTENT_KEY,
                 "the content key has a " + type.getName()
                         + ", which can differ between two equal submissions, so that both run;"
-                        + " pass a record of the submitted values, with an id for an entity and a byte[] for a file");
+                        + " pass a record of the submitted values, with an id for an entity and a byte[] for a file"
+                        + Problem.HIDES_RECORDS);
     }
 }

@@ -279,14 +279,18 @@ public record Definition(
                 if (override("period").isPresent()) {
                     problem(
                             Message.UNDECLARED_PERIOD,
-                            "'period' is configured for a method that declares none, and would let its duplicates run; remove the override, or add 'period' to the annotation");
+                            "'period' is configured for a method that declares none, and would let its duplicates"
+                                    + " run; remove the override, or add 'period' to the annotation if the method is a"
+                                    + " job that runs in every period");
                 }
                 return Optional.empty();
             }
             if (isSet("retention", declared.retention())) {
                 problem(
                         Message.PERIOD_CONFLICT,
-                        "'period' cannot be combined with 'retention', since the record expires when the next run is due; remove 'retention'");
+                        "'period' cannot be combined with 'retention', since the record expires when the next run is"
+                                + " due; remove 'retention' from a job, or remove 'period' if each key must run only"
+                                + " once");
             }
             return Optional.of(
                     override("period").orElse(declared.period()).equalsIgnoreCase(Period.OfSchedule.NAME)

@@ -40,7 +40,7 @@ public record EncryptionKeys(
                         Message.EMPTY_ENCRYPTION_KEYS,
                         SETTING,
                         "is empty or names an undefined variable, so results would be stored in clear text."
-                                + " Give it a key, or the value none"))
+                                + " Give it a key, or the value none if results may be stored in clear text"))
                 : Optional.empty();
     }
 }

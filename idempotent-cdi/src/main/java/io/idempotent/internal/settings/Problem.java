@@ -21,6 +21,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record Problem(Message message, String place, String text) {
 
+    /** The sentence that follows a remedy that changes an operation's name, key, payload or store. */
+    public static final String HIDES_RECORDS =
+            ". A retry may then not match its earlier record, so deploy that change when no retry is pending";
+
     private static final int DEEPEST_CAUSE = 20;
 
     /** Formats a method as the place of a problem, for example {@code com.acme.Orders#pay(String)}. */

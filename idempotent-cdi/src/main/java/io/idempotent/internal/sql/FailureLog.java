@@ -86,7 +86,8 @@ final class FailureLog {
                     datasource.place(),
                     text
                             + ". If it writes to another datasource, name that one in idempotent.datasource, or make both XA."
-                            + " To name it for one operation, use @IdempotencyDatasource"));
+                            + " To name it for one operation, use @IdempotencyDatasource"
+                            + Problem.HIDES_RECORDS));
         }
         report(failure, text);
         return new IllegalStateException(text);

@@ -11,6 +11,7 @@ import io.idempotent.IdempotentOperation.ItemAction;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.settings.Problem;
 import io.idempotent.internal.settings.Warnings;
 import io.idempotent.spi.TenantResolver;
 import org.jspecify.annotations.Nullable;
@@ -145,7 +146,7 @@ public final class TenantCheck {
                 .once(
                         Message.KEY_WITHOUT_TENANT,
                         "a call has a tenant that its key lacks, so equal keys of two tenants count as duplicates. "
-                                + remedy(operation));
+                                + remedy(operation) + Problem.HIDES_RECORDS);
     }
 
     private static String remedy(Operation operation) {

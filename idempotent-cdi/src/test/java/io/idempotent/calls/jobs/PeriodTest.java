@@ -372,7 +372,8 @@ class PeriodTest {
             for (Timer timer : Arrays.asList(null, StubTimers.ended(Optional.empty()), interval(Duration.ZERO))) {
                 assertThatThrownBy(() -> jobs.onSchedule("once", timer))
                         .isInstanceOf(IdempotencyException.class)
-                        .hasMessageContaining("IDEMPOTENT-661");
+                        .hasMessageContainingAll(
+                                "IDEMPOTENT-661", "is a lock", "scheduled-jobs.md#start-a-job-by-hand");
             }
             assertThat(RUNS).hasValue(0);
         }

@@ -17,7 +17,8 @@ class AsynchronousTest extends AbstractHttpTest {
     private static final String NO_BEAN =
             "Operation 'io.idempotent.jaxrs.fixtures.UnscopedResource#durable': IDEMPOTENT-139"
                     + " io.idempotent.jaxrs.fixtures.UnscopedResource#durable(String): the operation is durable, but the resource is not a CDI"
-                    + " bean; give its class a scope, or make the operation VOLATILE";
+                    + " bean; give its class a scope, or make the operation VOLATILE if a retry after a crash may"
+                    + " repeat its writes";
 
     @ParameterizedTest
     @ValueSource(strings = {"later/suspended", "later/stage", "later/stream", "alone"})

@@ -161,7 +161,8 @@ class LiteTest {
                                         + " Exception.class); a constraint violation may then be thrown at the"
                                         + " commit, outside the method's own catch, unless it calls flush(). Or set"
                                         + " 'recovery': RETRY runs the method again, RECONCILE asks your Reconciler"
-                                        + " bean"));
+                                        + " bean. A retry repeats a remote call, even after a rollback, so choose"
+                                        + " RECONCILE unless that is harmless"));
     }
 
     @Test

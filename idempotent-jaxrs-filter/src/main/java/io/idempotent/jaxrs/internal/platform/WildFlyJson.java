@@ -45,7 +45,9 @@ public final class WildFlyJson {
                     Message.JSON_SWITCHED_TO_JACKSON.id(),
                     PARAMETER,
                     "with Redisson, WildFly writes all responses with Jackson, which shows fields that have"
-                            + " @JsonbTransient. Set this context-param in web.xml: false for JSON-B, or true for Jackson",
+                            + " @JsonbTransient. Set this context-param in web.xml: false if the application used"
+                            + " JSON-B before Redisson, or true if it used Jackson. With the wrong value, responses"
+                            + " show hidden fields",
                     null);
         }
     }

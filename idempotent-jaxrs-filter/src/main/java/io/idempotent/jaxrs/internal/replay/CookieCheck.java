@@ -51,7 +51,9 @@ final class CookieCheck {
                 resource.method(),
                 "a replay lacks the method's cookie " + String.join(", ", names)
                         + ", because cookies are not stored. A client that has lost the first response never gets it. Set the"
-                        + " cookie in a response filter, which also runs for a replay, or return its value in the body");
+                        + " cookie in a response filter, which also runs for a replay, or return its value in the"
+                        + " body unless it is a secret. The body is stored, and replayed to all callers who share"
+                        + " the key");
     }
 
     private boolean isReplayed() {

@@ -15,6 +15,7 @@ import io.idempotent.Idempotent;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.settings.Problem;
 import io.idempotent.jaxrs.ReplayAuthorizer;
 import io.idempotent.jaxrs.internal.platform.Quarkus;
 import io.idempotent.spi.Binding;
@@ -81,8 +82,9 @@ public final class SharedResponseCheck {
                     Message.SHARED_RESPONSE,
                     resource.method(),
                     "all callers share its keys, so one user can get a response that was built for another's roles. Add a"
-                            + " ReplayAuthorizer bean that decides who may have it. includePrincipal = true also prevents it, but"
-                            + " runs an event once per user");
+                            + " ReplayAuthorizer bean that decides who may have it. includePrincipal = true also"
+                            + " prevents it, but runs an event once per user"
+                            + Problem.HIDES_RECORDS);
         }
     }
 }

@@ -18,6 +18,7 @@ import jakarta.ws.rs.CookieParam;
 import jakarta.ws.rs.HeaderParam;
 
 import io.idempotent.internal.settings.Message;
+import io.idempotent.internal.settings.Problem;
 import io.idempotent.jaxrs.RequestComparison;
 import io.idempotent.jaxrs.internal.platform.VendorParameters;
 import io.idempotent.jaxrs.internal.replay.Resource;
@@ -53,7 +54,9 @@ public final class ComparisonCheck {
             warnings.accept(
                     Message.INVALID_REQUEST_COMPARISON,
                     "@RequestComparison has no effect, because the method's key does not come from the HTTP request;"
-                            + " set the 'type' of @Idempotent, or use its 'payload'");
+                            + " use the 'payload' of @Idempotent instead. If the client's key identifies the work,"
+                            + " set the 'type' of @Idempotent"
+                            + Problem.HIDES_RECORDS);
         }
     }
 
