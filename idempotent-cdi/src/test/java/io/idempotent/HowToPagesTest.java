@@ -5,6 +5,7 @@ package io.idempotent;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,10 +14,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import io.idempotent.testing.Application;
+import io.idempotent.testing.DatabaseSource;
+import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.Page;
+import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -80,10 +85,27 @@ class HowToPagesTest {
         });
     }
 
+    @ParameterizedTest
+    @DatabaseSource({"H2", "DERBY", "HSQLDB", "POSTGRESQL", "MARIADB"})
+    void guidesLedger_createsItsTable_andKeepsItsRowsInASecondDeployment(TestDatabase database) throws Exception {
+        Class<?> ledger = Page.compiled(folder, Page.of("guide/first-method.md", "Ledger"))
+                .type("Ledger");
+        Map<String, String> settings = Map.of("idempotent.datasource", "default");
+        String url = database.newUrl();
+
+        for (int deployment = 1; deployment <= 2; deployment++) {
+            try (Application application = Application.start(database, JtaServer.pool(url, 10), settings, ledger)) {
+                call(application.bean(ledger), "add", "SO-7", BigDecimal.TEN);
+
+                assertThat(rows(application, "SO-7")).isEqualTo(deployment);
+            }
+        }
+    }
+
     @Test
     void messageConsumer() throws Exception {
         Page page = Page.of("how-to/message-consumer.md", "TransferListener");
-        Page bean = Page.ofSources("src-it/quarkus/jsonb/src/main/java/shop", "TransferDesk");
+        Page bean = Page.ofSources("docs/examples/quarkus-kafka/src/main/java/transfers", "TransferDesk", "Transfer");
         play(List.of(page, bean), List.of("TransferListener"), (types, application) -> {
             Object desk = application.bean(types.type("TransferDesk"));
             List<String> sent = new ArrayList<>();

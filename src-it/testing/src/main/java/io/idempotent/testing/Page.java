@@ -72,9 +72,9 @@ public final class Page {
     public static Page ofSources(String folder, String... types) throws IOException {
         StringBuilder text = new StringBuilder();
         for (String type : types) {
-            text.append("```java\n")
-                    .append(source(folder + "/" + type + ".java"))
-                    .append("```\n");
+            String java = source(folder + "/" + type + ".java");
+            String inPagesPackage = java.replaceFirst("(?m)^package .*;$", "package " + PACKAGE + ";");
+            text.append("```java\n").append(inPagesPackage).append("```\n");
         }
         return new Page(Path.of(folder), text.toString(), Set.of(types));
     }

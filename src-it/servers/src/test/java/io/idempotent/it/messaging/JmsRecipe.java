@@ -123,14 +123,14 @@ public final class JmsRecipe {
         Page.compiled(
                 folder,
                 Page.of("how-to/message-consumer.md", "TransferListener"),
-                Page.ofSources("src-it/quarkus/jsonb/src/main/java/shop", "TransferDesk"),
+                Page.ofSources("docs/examples/quarkus-kafka/src/main/java/transfers", "TransferDesk", "Transfer"),
                 Page.ofJava(LEDGER));
         ShopWar war = new ShopWar("transfers", "")
                 .with(MigratingSingleton.class, Transfers.class)
                 .file("WEB-INF/transfers-ds.xml", POOL.formatted(url))
                 .resource("META-INF/persistence.xml", UNITS)
                 .file("WEB-INF/web.xml", WEB_XML);
-        for (String type : List.of("TransferListener", "TransferDesk", "TransferDesk$Transfer", "Ledger")) {
+        for (String type : List.of("TransferListener", "TransferDesk", "Transfer", "Ledger")) {
             war.with(folder, "shop/" + type + ".class");
         }
         return war.write();
