@@ -38,8 +38,9 @@ import io.idempotent.spi.Binding;
  * The effective attributes of {@link Idempotent} for one operation, with configuration overrides and defaults applied.
  * An operation that is defined with a builder has the same attributes.
  *
- * <p>To add an attribute, add a component here and a line in {@link Reader#definition}. Other classes read the
- * attribute through {@link Operation}.
+ * <p>{@link Reader#definition} computes the components, and other classes read them through {@link Operation}. The
+ * annotation gets no further attributes, because they would break programs that implement it. So a new option comes
+ * from a setting or from a separate annotation, as {@code datasource} does.
  *
  * @param keyHeader the header that carries the key; empty to use the header from the settings
  * @param waitsInTransaction whether the application itself has chosen {@link WhenInProgress#WAIT}. The default wait of a
