@@ -36,7 +36,12 @@ class SettingsPageTest {
     private static final Map<String, Row> SETTINGS = new LinkedHashMap<>();
     private static final Map<String, String> MEMBERS = new LinkedHashMap<>();
 
-    private record Row(String byDefault, String allowed, String consequence) {}
+    /** A default that depends on the level reads "10s, or 0s below defaults 1.1". */
+    private record Row(String byDefault, String allowed, String consequence) {
+        String defaultWithoutALevel() {
+            return byDefault.replaceAll(".*, or (.*) below defaults .*", "$1");
+        }
+    }
 
     @BeforeAll
     static void read() throws IOException {
@@ -53,7 +58,7 @@ class SettingsPageTest {
             if (line.startsWith("### Level ")) {
                 level = line.substring("### Level ".length());
             } else if (line.startsWith("| `idempotent.") && !level.isEmpty()) {
-                SETTINGS.put(cells.get(1), new Row("false, or true with defaults " + level, "boolean", cells.get(2)));
+                SETTINGS.put(cells.get(1), new Row("true, or false below defaults " + level, "boolean", cells.get(2)));
             } else if (line.startsWith("| `idempotent.")) {
                 SETTINGS.put(cells.get(1), new Row(cells.get(2), cells.get(3), cells.get(4)));
             } else if (line.startsWith("| `")) {
@@ -136,8 +141,7 @@ class SettingsPageTest {
         Map<String, String> documented = SETTINGS.entrySet().stream()
                 .filter(setting -> !setting.getValue().byDefault().equals("none"))
                 .collect(Collectors.toMap(
-                        Map.Entry::getKey,
-                        setting -> setting.getValue().byDefault().replaceAll(",.*", "")));
+                        Map.Entry::getKey, setting -> setting.getValue().defaultWithoutALevel()));
         assertThat(documented).hasSize(SETTINGS.size() - 11);
         // The store applies this default, so the settings do not have it.
         assertThat(documented.remove(DeprecatedSettingsTest.STATEMENT_TIMEOUT)).isEqualTo("5s");
@@ -151,10 +155,10 @@ class SettingsPageTest {
         Map<String, String> safer = new HashMap<>();
         Map<String, String> undone = new HashMap<>(Map.of("idempotent.defaults", level));
         SETTINGS.forEach((name, row) -> {
-            String[] values = row.byDefault().split(", or | with defaults ", -1);
+            String[] values = row.byDefault().split(", or | below defaults ", -1);
             if (values.length == 3 && values[2].compareTo(level) <= 0) {
-                undone.put(name, values[0]);
-                safer.put(name, values[1]);
+                safer.put(name, values[0]);
+                undone.put(name, values[1]);
             }
         });
 
@@ -179,12 +183,12 @@ class SettingsPageTest {
         if (row.byDefault().matches("\\d+(ms|[smhd])\\b.*")) {
             return row.allowed().startsWith("the lease") ? "PT31S" : "PT1.5S";
         }
-        return switch (row.byDefault().replaceAll(",.*", "")) {
+        return switch (row.defaultWithoutALevel()) {
             case "1.0" -> "1.1";
             case "auto" -> "memory";
             case "create" -> "none";
             case "false" -> "true";
-            default -> row.byDefault().matches("\\d+(,.*)?") ? "7" : "another";
+            default -> row.defaultWithoutALevel().matches("\\d+") ? "7" : "another";
         };
     }
 

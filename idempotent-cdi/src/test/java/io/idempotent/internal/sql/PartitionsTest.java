@@ -51,7 +51,7 @@ class PartitionsTest extends Samples {
 
     static void partition(SqlFixture tables) {
         try {
-            tables.server().execute(Page.source("docs/snippets/partition.sql"));
+            tables.server().execute(Page.source("docs/examples/cookbook/src/main/sql/partition.sql"));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
