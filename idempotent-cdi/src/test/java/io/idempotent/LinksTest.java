@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Every link of the documentation to a file, or to a heading in it, leads there, and every test that it names exists. */
 class LinksTest {
-    private static final Path ROOT = Path.of(System.getProperty("basedir", "."), "..");
+    static final Path ROOT =
+            Path.of(System.getProperty("basedir", "."), "..").toAbsolutePath().normalize();
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
     private static final Pattern TEST = Pattern.compile("`([A-Z]\\w*[a-z\\d](?:Test|IT|Contract))\\b");
     private static final Pattern PLACE = Pattern.compile("docs/[\\w/-]+\\.md(?:#[\\w-]+)?");
@@ -34,7 +36,7 @@ class LinksTest {
         List<String> broken = new ArrayList<>();
         int links = 0;
         for (Path page : pages()) {
-            Matcher link = LINK.matcher(CODE.matcher(Files.readString(page)).replaceAll(""));
+            Matcher link = LINK.matcher(withoutCode(page));
             while (link.find()) {
                 links++;
                 Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
@@ -45,6 +47,36 @@ class LinksTest {
         }
         assertThat(links).isGreaterThan(50);
         assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void userPages_doNotLinkIntoTheLibrarysTests() throws IOException {
+        List<String> forbidden = new ArrayList<>();
+        for (Path page : pages()) {
+            if (!isForUsers(page)) {
+                continue;
+            }
+            Matcher link = LINK.matcher(withoutCode(page));
+            while (link.find()) {
+                if (isTestCodeOfTheLibrary(page.resolveSibling(link.group(1)))) {
+                    forbidden.add(ROOT.relativize(page) + ": " + link.group());
+                }
+            }
+        }
+        assertThat(forbidden).isEmpty();
+    }
+
+    private static boolean isForUsers(Path page) {
+        Path name = ROOT.relativize(page);
+        return name.equals(Path.of("README.md")) || (name.startsWith("docs") && !name.startsWith("docs/internals"));
+    }
+
+    /** The tests of an example do not count, because users copy them. */
+    private static boolean isTestCodeOfTheLibrary(Path file) {
+        Path name = ROOT.relativize(file.normalize());
+        boolean isInTestFolder =
+                name.toString().replace(File.separatorChar, '/').contains("/src/test");
+        return name.startsWith("src-it") || (isInTestFolder && !name.startsWith("docs/examples"));
     }
 
     /** Released jars name these places in their messages and Javadoc, so no entry may ever be removed. */
@@ -128,18 +160,11 @@ class LinksTest {
     @Test
     void everyTestThatIsNamed_exists() throws IOException {
         Set<String> tests = new HashSet<>();
-        for (Path module : List.of(
-                ROOT.resolve("idempotent-cdi"),
-                ROOT.resolve("idempotent-jaxrs-filter"),
-                ROOT.resolve("src-it/servers"),
-                ROOT.resolve("docs/examples/checkout"),
-                ROOT.resolve("docs/examples/shop"),
-                ROOT.resolve("docs/examples/webhooks"),
-                ROOT.resolve("docs/examples/jakarta-data"),
-                ROOT.resolve("docs/examples/mongodb"),
-                ROOT.resolve("docs/examples/quarkus-panache"),
-                ROOT.resolve("docs/examples/quarkus-rabbitmq"),
-                ROOT.resolve("docs/examples/quarkus-kafka"))) {
+        List<Path> modules = new ArrayList<>(examples());
+        modules.add(ROOT.resolve("idempotent-cdi"));
+        modules.add(ROOT.resolve("idempotent-jaxrs-filter"));
+        modules.add(ROOT.resolve("src-it/servers"));
+        for (Path module : modules) {
             try (Stream<Path> files = Files.walk(module.resolve("src"))) {
                 files.map(file -> file.getFileName().toString().replace(".java", ""))
                         .forEach(tests::add);
@@ -147,7 +172,7 @@ class LinksTest {
         }
         Set<String> named = new TreeSet<>();
         for (Path page : pages()) {
-            Matcher test = TEST.matcher(CODE.matcher(Files.readString(page)).replaceAll(""));
+            Matcher test = TEST.matcher(withoutCode(page));
             while (test.find()) {
                 named.add(test.group(1));
             }
@@ -163,6 +188,17 @@ class LinksTest {
                     .filter(file -> file.toString().endsWith(".md"))
                     .toList();
         }
+    }
+
+    private static List<Path> examples() throws IOException {
+        try (Stream<Path> folders = Files.list(ROOT.resolve("docs/examples"))) {
+            return folders.filter(folder -> Files.exists(folder.resolve("pom.xml")))
+                    .toList();
+        }
+    }
+
+    private static String withoutCode(Path page) throws IOException {
+        return CODE.matcher(Files.readString(page)).replaceAll("");
     }
 
     /** As GitHub names headings, or by an anchor. */
