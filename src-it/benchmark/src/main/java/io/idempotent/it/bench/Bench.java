@@ -2,8 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.bench;
 
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,12 +42,15 @@ public final class Bench {
         Length length = Length.given();
         Report report = new Report();
         Path files = Files.createDirectories(directory.toAbsolutePath().resolve("files"));
+        writeJvmOptions(directory.resolve("jvm.options"));
         Setting setting = new Setting(length, report, files);
         List<String> only = Selection.parts(List.copyOf(parts.keySet()));
         boolean complete = true;
         for (Map.Entry<String, Part> part : parts.entrySet()) {
             if (only.contains(part.getKey())) {
-                complete &= run(part.getKey(), part.getValue(), setting);
+                boolean hasFinished = run(part.getKey(), part.getValue(), setting);
+                report.endPart(part.getKey(), hasFinished);
+                complete &= hasFinished;
             }
         }
         report.write(directory, about(length));
@@ -69,6 +75,14 @@ public final class Bench {
             setting.report().text("The part '" + name + "' did not finish: " + failure);
             return false;
         }
+    }
+
+    /** Writes an argument file, with which {@code java} repeats this run without Maven. */
+    private static void writeJvmOptions(Path file) throws IOException {
+        List<String> options =
+                new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        options.addAll(List.of("-classpath", System.getProperty("java.class.path")));
+        Files.write(file, options.stream().map(option -> '"' + option + '"').toList());
     }
 
     private static String about(Length length) {

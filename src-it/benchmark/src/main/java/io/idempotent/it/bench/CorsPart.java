@@ -3,9 +3,6 @@
 package io.idempotent.it.bench;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -17,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 
 import io.idempotent.it.PayaraMicro;
+import io.idempotent.it.bench.war.OrderApplication;
 import io.idempotent.testing.Jars;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
@@ -26,10 +24,9 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /** Measures what exact replay costs a first request behind a CORS filter, with two WARs in one Payara Micro on PostgreSQL. */
 final class CorsPart implements Part {
-    private static final String DATASOURCE = "java:app/jdbc/payments";
-    private static final int WARM_UP_SECONDS = 90;
-
-    private static final int ROUNDS = 45;
+    private static final String DATASOURCE = "java:app/jdbc/orders";
+    private static final Duration WARM_UP = Duration.ofSeconds(90);
+    private static final Duration ALL_ROUNDS = Duration.ofSeconds(30);
 
     /** A request takes much longer than a call in the other parts, so a slice is longer than {@link Rounds#SLICE}. */
     private static final Duration SLICE = Duration.ofMillis(300);
@@ -62,8 +59,8 @@ final class CorsPart implements Part {
             this.settings = "idempotent.http.allow-anonymous=true\n" + settings;
         }
 
-        String payments() {
-            return contextRoot() + "/api/payments";
+        String orders() {
+            return contextRoot() + "/api/orders";
         }
 
         String contextRoot() {
@@ -79,16 +76,11 @@ final class CorsPart implements Part {
         Grid ratios = new Grid();
         try (PostgresUnderTest postgres = new PostgresUnderTest()) {
             try (PayaraMicro server = PayaraMicro.startForBenchmark(
-                    directory, packWars(postgres, directory), Variant.DECLARED.payments(), Map.of())) {
-                HttpRivals rivals = connect(server, postgres);
-                rivals.warmUp(
-                        Selection.callers(), Duration.ofSeconds(setting.length().inProportion(WARM_UP_SECONDS)));
-                Map<String, Series> rates = rivals.rates(
-                        Load.of(Selection.callers(), SLICE), setting.length().inProportion(ROUNDS));
+                    directory, packWars(postgres, directory), Variant.DECLARED.orders(), Map.of())) {
                 ratios.add(
                         Variant.UNDECLARED.label,
                         "Payara Micro and PostgreSQL",
-                        rates.get(Variant.UNDECLARED.label).over(rates.get(Variant.DECLARED.label)));
+                        compare(server, postgres, setting.length()));
             }
             for (Variant variant : Variant.values()) {
                 checkUpdates(postgres, variant);
@@ -110,7 +102,8 @@ final class CorsPart implements Part {
             String url = postgres.url(postgres.port(), database);
             WebArchive archive = TestArchives.war(
                             Libraries.own(), "idempotent.datasource=" + DATASOURCE, variant.settings)
-                    .addClasses(PaymentApplication.class, CorsFilter.class)
+                    .addPackage(OrderApplication.class.getPackage())
+                    .addClass(CorsFilter.class)
                     .setWebXML(new StringAsset(WEB_XML.formatted(DATASOURCE, url)));
             Path war = TestArchives.write(archive, directory.resolve(variant.contextRoot() + ".war"));
             switches.addAll(List.of("--deploy", war.toString()));
@@ -118,30 +111,37 @@ final class CorsPart implements Part {
         return switches;
     }
 
-    private HttpRivals connect(PayaraMicro server, PostgresUnderTest postgres) {
-        HttpRivals rivals = new HttpRivals(postgres);
-        for (Variant variant : Variant.values()) {
-            server.await(variant.payments());
-            URI order = server.address().resolve(variant.payments() + "/SO-7");
-            rivals.add(variant.label, databases.get(variant), key -> {
-                HttpResponse<String> response = rivals.post(HttpRequest.newBuilder(order)
-                        .header("Idempotency-Key", key)
-                        .header("Origin", CorsFilter.ORIGIN));
-                if (response.headers().firstValue("Access-Control-Allow-Origin").isEmpty()) {
-                    throw new IllegalStateException(response + " has not passed the CORS filter");
-                }
-            });
+    private Series compare(PayaraMicro server, PostgresUnderTest postgres, Length length) throws Exception {
+        try (LedgerCounters undeclared = new LedgerCounters(postgres, databases.get(Variant.UNDECLARED));
+                LedgerCounters declared = new LedgerCounters(postgres, databases.get(Variant.DECLARED))) {
+            HttpRivals rivals = new HttpRivals(List.of(
+                    connect(server, Variant.UNDECLARED, undeclared), connect(server, Variant.DECLARED, declared)));
+            rivals.warmUp(Selection.callers(), length.inProportion(WARM_UP), postgres, databases.values());
+            Map<String, Series> rates =
+                    rivals.rates(Load.of(Selection.callers(), SLICE), length.inProportion(ALL_ROUNDS));
+            return rates.get(Variant.UNDECLARED.label).over(rates.get(Variant.DECLARED.label));
         }
-        return rivals;
+    }
+
+    private static HttpRival connect(PayaraMicro server, Variant variant, LedgerCounters counters) {
+        server.await(variant.orders());
+        Endpoint orders =
+                new Endpoint(server.address().resolve(variant.orders() + "/header"), OrderBodies.withLines(0));
+        return new HttpRival(variant.label, counters, key -> {
+            Endpoint.Response response = orders.post(Map.of("Idempotency-Key", key, "Origin", CorsFilter.ORIGIN));
+            if (response.headers().apply("Access-Control-Allow-Origin") == null) {
+                throw new IllegalStateException("A response has not passed the CORS filter");
+            }
+        });
     }
 
     /** Fails unless exactly the undeclared filter has cost one more UPDATE for each request. */
     private void checkUpdates(PostgresUnderTest postgres, Variant variant) throws Exception {
-        long payments = postgres.number(databases.get(variant), "SELECT count(*) FROM ledger");
+        long orders = postgres.number(databases.get(variant), "SELECT count(*) FROM ledger");
         long updates = postgres.updatedRecords(databases.get(variant));
-        String found = variant.label + ": " + updates + " updates of records in " + payments + " requests";
+        String found = variant.label + ": " + updates + " updates of records in " + orders + " requests";
         System.out.println("  " + found);
-        if (updates != payments * variant.updates) {
+        if (updates != orders * variant.updates) {
             throw new IllegalStateException(found + ", but each request should make " + variant.updates);
         }
     }

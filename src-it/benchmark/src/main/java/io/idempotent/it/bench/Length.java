@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.bench;
 
+import java.time.Duration;
+
 /**
  * How long the whole is to measure. Starting servers, filling stores and warming up come on top.
  *
@@ -22,6 +24,11 @@ record Length(int seconds) {
     /** A number of rounds, for this length instead of the full one. */
     int inProportion(int rounds) {
         return rounds * seconds / FULL;
+    }
+
+    /** A time, for this length instead of the full one. */
+    Duration inProportion(Duration time) {
+        return time.multipliedBy(seconds).dividedBy(FULL);
     }
 
     /** How much of something there is to be. */

@@ -79,12 +79,18 @@ final class PostgresUnderTest extends DatabaseUnderTest {
         execute("", "SELECT pg_reload_conf()");
     }
 
-    /** Returns how often the library's records were updated. It waits until no pool is connected, because sessions report their counts late. */
+    /**
+     * Returns how often the records of the library and of the complete inbox were updated. It waits until no pool is
+     * connected, because sessions report their counts late.
+     */
     long updatedRecords(String database) throws SQLException {
         if (!Eventually.becomesTrue(Duration.ofSeconds(30), () -> hasNoClients(database))) {
             throw new IllegalStateException("Clients are still connected to " + database);
         }
-        return number(database, "SELECT n_tup_upd FROM pg_stat_user_tables WHERE relname = 'idempotency_reservation'");
+        return number(
+                database,
+                "SELECT sum(n_tup_upd) FROM pg_stat_user_tables"
+                        + " WHERE relname IN ('idempotency_reservation', 'complete_inbox')");
     }
 
     private boolean hasNoClients(String database) {

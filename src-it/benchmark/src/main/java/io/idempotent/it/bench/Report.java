@@ -6,17 +6,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Collects the tables of all parts. */
 final class Report {
-    private static final String BEGIN = "<!-- written by the benchmark -->";
+    private static final String BEGIN = "<!-- written by the benchmark: %s -->";
     private static final String END = "<!-- end -->";
 
     private final StringBuilder tables = new StringBuilder();
-    private final StringBuilder published = new StringBuilder();
+    private final StringBuilder publishedOfPart = new StringBuilder();
+    private final Map<String, String> publishedByPart = new LinkedHashMap<>();
 
     void table(String title, List<String> head, List<List<String>> rows) {
         tables.append(markdown(title, head, rows));
@@ -25,7 +28,15 @@ final class Report {
     /** A table that the manual shows, too. */
     void publishedTable(String title, List<String> head, List<List<String>> rows) {
         table(title, head, rows);
-        published.append(markdown(title, head, rows));
+        publishedOfPart.append(markdown(title, head, rows));
+    }
+
+    /** Ends a part. The manual gets its tables only if it is complete. */
+    void endPart(String name, boolean isComplete) {
+        if (isComplete) {
+            publishedByPart.put(name, publishedOfPart.toString());
+        }
+        publishedOfPart.setLength(0);
     }
 
     void text(String paragraph) {
@@ -49,12 +60,22 @@ final class Report {
         Files.writeString(directory.resolve("report.md"), "# Benchmark\n\n" + about + "\n" + tables);
     }
 
-    /** Puts the figures into the page that tells them, between two comments. */
+    /** Replaces the figures of each complete part in the manual, where they stand between two comments. */
     void publish(Path docs, String about) throws IOException {
         Path page = docs.resolve("performance.md");
-        String text = Files.readString(page);
-        int begin = text.indexOf(BEGIN) + BEGIN.length();
-        int end = text.indexOf(END);
-        Files.writeString(page, text.substring(0, begin) + "\n" + about + "\n" + published + text.substring(end));
+        String text = replace(Files.readString(page), "machine", "\n" + about + "\n");
+        for (Map.Entry<String, String> part : publishedByPart.entrySet()) {
+            text = replace(text, part.getKey(), part.getValue());
+        }
+        Files.writeString(page, text);
+    }
+
+    private static String replace(String page, String name, String figures) {
+        String comment = BEGIN.formatted(name);
+        if (!page.contains(comment)) {
+            throw new IllegalStateException("performance.md lacks " + comment);
+        }
+        int begin = page.indexOf(comment) + comment.length();
+        return page.substring(0, begin) + "\n" + figures + "\n" + page.substring(page.indexOf(END, begin));
     }
 }

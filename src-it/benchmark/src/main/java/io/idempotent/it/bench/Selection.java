@@ -47,6 +47,11 @@ final class Selection {
         return option("bench.connections").map(Integer::parseInt).orElse(callers() + 4);
     }
 
+    /** The lines of the large order in the part {@code server}. */
+    static int lines() {
+        return option("bench.lines").map(Integer::parseInt).orElse(50);
+    }
+
     /** What a proxy adds to each round trip to the database. */
     static Optional<Duration> latency() {
         return option("bench.latency-micros").map(micros -> Duration.ofNanos(Long.parseLong(micros) * 1000));
