@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package cookbook.calls;
+
+import java.util.UUID;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+
+import cookbook.Ledger;
+import io.idempotent.Idempotent;
+
+@ApplicationScoped
+public class Tickets {
+    @Inject
+    Ledger ledger;
+
+    public record Ticket(UUID number, UUID issuedByCall) {}
+
+    @Transactional
+    @Idempotent(name = "issue-ticket", key = "#{booking}")
+    public Ticket issue(String booking, UUID callId) {
+        ledger.add(booking);
+        return new Ticket(UUID.randomUUID(), callId);
+    }
+}
