@@ -5,7 +5,8 @@ package shop;
 import java.util.Optional;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.persistence.*;
+import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.PersistenceUnit;
 
 import io.idempotent.spi.TenantResolver;
 import org.hibernate.engine.spi.SessionFactoryImplementor;

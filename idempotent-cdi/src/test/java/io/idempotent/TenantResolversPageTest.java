@@ -15,7 +15,6 @@ import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
 
 import io.agroal.api.AgroalDataSource;
-import io.idempotent.spi.TenantDatabases;
 import io.idempotent.spi.TenantResolver;
 import io.idempotent.testing.Jpa;
 import io.idempotent.testing.JtaServer;
@@ -33,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-/** The resolvers that {@code docs/multi-tenancy.md} links to. */
+/** The resolvers of {@code docs/multi-tenancy.md} that need the classes of a server. */
 @Tag("slow")
 class TenantResolversPageTest {
     private static Page.Application types;
@@ -69,8 +68,7 @@ class TenantResolversPageTest {
                 folder,
                 Page.snippet("HibernateTenants"),
                 Page.snippet("EclipseLinkTenants"),
-                Page.snippet("JwtTenants"),
-                Page.snippet("Tenants"));
+                Page.snippet("JwtTenants"));
     }
 
     /** Each has one injected field. */
@@ -129,14 +127,5 @@ class TenantResolversPageTest {
                         .tenant())
                 .hasValue("a");
         assertThatThrownBy(resolver("JwtTenants", new Token(Map.of()))::tenant).hasMessage("The token has no tenant");
-    }
-
-    @Test
-    void databasePerTenant() throws Exception {
-        TenantDatabases databases =
-                (TenantDatabases) types.type("Tenants").getConstructor().newInstance();
-        TenantResolver resolver = (TenantResolver) databases;
-        assertThat(databases.callAs("acme", resolver::tenant)).hasValue("acme");
-        assertThat(resolver.tenant()).isEmpty();
     }
 }
