@@ -49,7 +49,7 @@ import org.junit.jupiter.params.Parameter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-/** The recipes of {@code docs/how-to/scheduled-jobs.md}, on two nodes whose timers go off at the same moment. */
+/** Jobs without a period, on two nodes whose timers go off at the same moment. */
 @OnDatabases
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
@@ -65,7 +65,7 @@ public class ScheduledJobsTest {
     private Application b;
     private LogBook log;
 
-    /** The jobs of the documentation. */
+    /** A job for each date, one for each fire time, and a lock. */
     @SuppressWarnings("JavaUtilDate") // The API of timers.
     @ApplicationScoped
     public static class Jobs {

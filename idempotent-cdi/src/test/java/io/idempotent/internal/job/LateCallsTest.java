@@ -75,6 +75,27 @@ class LateCallsTest {
         assertThat(runs).containsExactly(0, 1, 2, 3, 4);
     }
 
+    /** The timeline of a paused node in {@code docs/jobs.md}. */
+    @Test
+    void pausedNode_warnsOfTheOlderTick_andRunsTheNextOne() throws Exception {
+        gap = 60;
+        showsExpiredRecords = true;
+        fire(one, 0, 0);
+        fire(two, 0, 0);
+        fire(one, 1, 60);
+        fire(one, 2, 120);
+        try (LogBook log = LogBook.open()) {
+            fire(two, 1, 130);
+            assertThat(log.warnings()).anyMatch(warning -> warning.contains("IDEMPOTENT-770"));
+        }
+        fire(two, 2, 130);
+        fire(two, 3, 180);
+        assertThat(runs).containsExactly(0, 1, 2, 3);
+
+        fire(one, 3, 180);
+        assertThat(runs).containsExactly(0, 1, 2, 3);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {47, 70, 500})
     void jobThatIsAlwaysLate_runsOncePerTickFromItsSecondLateCall(int delay) throws Exception {
