@@ -14,9 +14,10 @@ public class HibernateTenant implements io.quarkus.hibernate.orm.runtime.tenant.
     @Inject
     SignedInUser user;
 
+    /** Hibernate reads the database's version from this tenant's database at startup. */
     @Override
     public String getDefaultTenantId() {
-        return "none";
+        return "acme";
     }
 
     @Override
