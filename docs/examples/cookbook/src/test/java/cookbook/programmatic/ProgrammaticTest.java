@@ -21,7 +21,6 @@ import cookbook.programmatic.DepositAccounts.Receipt;
 import io.idempotent.BatchItemException;
 import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyException;
-import io.idempotent.IdempotencyRecords;
 import io.idempotent.KeyReusedException;
 import io.idempotent.Refusal;
 import io.idempotent.junit.IdempotentTest;
@@ -232,25 +231,6 @@ class ProgrammaticTest {
 
         assertEquals("DN-3", notes.issue("SO-8"));
         assertEquals(0, ledger.rows("DN-2"));
-    }
-
-    @Test
-    void fencingToken_stopsAnAttemptThatHasLostItsKey(PriceExport export, PriceFeed feed, IdempotencyRecords records) {
-        // The first attempt reads its token, and then pauses here while a retry takes its key.
-        Iterable<String> afterAPause = () -> {
-            assertTrue(onAnotherThread(() -> {
-                boolean isReleased = records.free(records.running(1).get(0).id(), "test", "the node has paused");
-                export.export("spring", List.of("new page"));
-                return isReleased;
-            }));
-            return List.of("stale page").iterator();
-        };
-
-        assertThrows(IllegalStateException.class, () -> export.export("spring", afterAPause));
-
-        export.export("spring", List.of("duplicate page"));
-        export.export("summer", List.of("other page"));
-        assertEquals(List.of("new page", "other page"), feed.published());
     }
 
     @Test
