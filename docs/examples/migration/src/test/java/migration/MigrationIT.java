@@ -140,11 +140,45 @@ class MigrationIT {
         awaitEntries("declined, declined");
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            before        | held, held
+            harmed        | ''
+            dont-rollback | held, held
+            cured         | held
+            """)
+    void writeBeforeAnException_leavesTheseEntriesAfterARetry(String variant, String entries) {
+        String path = "payouts/" + variant + "?amount=5000";
+
+        assertThat(List.of(statusAs("ann", path), statusAs("ann", path))).containsOnly(403);
+        awaitEntries(entries);
+    }
+
+    @Test
+    void eachCallerOfTheResolver_hasSeparateKeys() {
+        String path = "payouts/cured?amount=5";
+        for (String user : List.of("ann", "bob", "ann")) {
+            assertThat(statusAs(user, path)).isEqualTo(204);
+        }
+        awaitEntries(hasKey ? "paid, paid" : "paid, paid, paid");
+
+        assertThat(statusAs("stranger", path)).isEqualTo(401);
+        assertThat(post(path).statusCode()).as("an anonymous caller").isEqualTo(hasKey ? 401 : 204);
+    }
+
+    private int statusAs(String user, String path) {
+        return server.send(request(path).header("X-Api-Key", "secret-of-" + user)).statusCode();
+    }
+
     private HttpResponse<String> post(String path) {
+        return server.send(request(path));
+    }
+
+    private HttpRequest.Builder request(String path) {
         String separator = path.contains("?") ? "&" : "?";
         var request =
                 server.request("api/" + path + separator + "order=" + order).POST(HttpRequest.BodyPublishers.noBody());
-        return server.send(hasKey ? request.header("Idempotency-Key", key) : request);
+        return hasKey ? request.header("Idempotency-Key", key) : request;
     }
 
     private void awaitEntries(String entries) {

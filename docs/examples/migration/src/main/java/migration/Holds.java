@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package shop;
-
-import java.math.BigDecimal;
+package migration;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
 
 import io.idempotent.Idempotent;
 
@@ -14,11 +13,11 @@ import io.idempotent.Idempotent;
 @ApplicationScoped
 public class Holds {
     @Inject
-    Ledger ledger;
+    Journal journal;
 
-    @Transactional(Transactional.TxType.REQUIRES_NEW)
+    @Transactional(TxType.REQUIRES_NEW)
     @Idempotent(name = "hold-order", key = "#{order}")
     public void place(String order) {
-        ledger.add(order, BigDecimal.ZERO);
+        journal.add(order, "held");
     }
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package shop;
+package migration;
 
 import java.util.Optional;
 
@@ -13,7 +13,7 @@ import io.idempotent.spi.PrincipalResolver;
 @ApplicationScoped
 public class Callers implements PrincipalResolver {
     @Inject
-    Login login; // your @RequestScoped bean
+    Login login; // This @RequestScoped bean has the user whom a request filter has authenticated.
 
     @Override
     public Optional<String> principal() {
