@@ -6,7 +6,9 @@ import java.math.BigDecimal;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
+import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
+import jakarta.persistence.TypedQuery;
 
 /** The business logic. It has no duplicate check of its own. */
 @ApplicationScoped
@@ -16,6 +18,19 @@ public class Ledger {
 
     public void add(String order, BigDecimal amount) {
         entities.persist(new Booking(order, amount));
+    }
+
+    /** Returns the sum of the account's rows, and locks the rows until the transaction ends. */
+    public BigDecimal lockBalance(String account) {
+        TypedQuery<Booking> bookings = entities.createQuery("SELECT b FROM Booking b WHERE b.orderNo = :orderNo", Booking.class);
+        bookings.setParameter("orderNo", account).setLockMode(LockModeType.PESSIMISTIC_WRITE);
+        // The first read waits for the lock. Only the second sees the rows that the lock's last owner has added.
+        bookings.getResultList();
+        BigDecimal balance = BigDecimal.ZERO;
+        for (Booking booking : bookings.getResultList()) {
+            balance = balance.add(booking.amount);
+        }
+        return balance;
     }
 
     public long rows(String order) {

@@ -22,4 +22,7 @@
   <security-role>
     <role-name>customer</role-name>
   </security-role>
+  <security-role>
+    <role-name>staff</role-name>
+  </security-role>
 </web-app>

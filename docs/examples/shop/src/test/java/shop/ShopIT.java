@@ -4,7 +4,6 @@ package shop;
 
 import java.net.http.HttpRequest;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -15,46 +14,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import redis.embedded.RedisServer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-class ShopIT {
-    private static final String KEY = "Idempotency-Key";
-    private static final String REPLAYED = "Idempotent-Replayed";
-    private static final String JSON = "application/json";
+class ShopIT extends AbstractShopIT {
     private static final String FORM = "application/x-www-form-urlencoded";
-    private static final String ANN = "Basic " + Base64.getEncoder().encodeToString("ann:secret".getBytes(UTF_8));
-
-    private static RedisServer redis;
-    private static Server server;
 
     @BeforeAll
     static void start() throws Exception {
-        int port = Server.freePort();
-        redis = RedisServer.builder()
-                .bind("127.0.0.1")
-                .port(port)
-                .setting("save \"\"")
-                .build();
-        redis.start();
-        server = new Server(Map.of(
-                "idempotent.redis.address",
-                "redis://127.0.0.1:" + port,
-                "database.url",
-                "jdbc:h2:./target/tests-" + UUID.randomUUID()));
-        server.start();
-    }
-
-    @AfterAll
-    static void stop() throws Exception {
-        redis.stop();
-        server.kill();
+        startShop(Map.of("database.url", "jdbc:h2:./target/tests-" + UUID.randomUUID()));
     }
 
     @Test
@@ -149,6 +120,16 @@ class ShopIT {
     }
 
     @Test
+    void declinedPurchase_commitsOnce_andItsErrorIsReplayed() {
+        String purchase = "{\"order\": \"PO-1\", \"amount\": %d}";
+
+        assertRunsAndReplays(500, server.post("api/purchases", JSON, purchase.formatted(5000)).header(KEY, "declined"));
+        assertRunsAndReplays(204, server.post("api/purchases", JSON, purchase.formatted(5)).header(KEY, "accepted"));
+
+        assertThat(List.of(rows("declined-PO-1"), rows("PO-1"))).containsOnly(1);
+    }
+
+    @Test
     void token_placesOneOrder() {
         assertThat(get("order.js")).contains("idempotent/token");
         String token = server.send(server.request("api/idempotent/token").POST(HttpRequest.BodyPublishers.noBody()))
@@ -190,23 +171,9 @@ class ShopIT {
         assertThat(formId("checkout.xhtml")).isNotEqualTo(formId("checkout.xhtml"));
     }
 
-    private static void assertRunsAndReplays(int status, HttpRequest.Builder request) {
-        var first = server.send(request);
-        var retry = server.send(request);
-
-        assertThat(List.of(first.statusCode(), retry.statusCode())).containsOnly(status);
-        assertThat(retry.body()).isEqualTo(first.body());
-        assertThat(first.headers().firstValue(REPLAYED)).isEmpty();
-        assertThat(retry.headers().firstValue(REPLAYED)).hasValue("true");
-    }
-
     private static void awaitRedis(String state) {
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(get("/health/ready")).contains("\"redis\":\"" + state + "\""));
-    }
-
-    private static HttpRequest.Builder transfer(String to, int amount) {
-        return server.post("api/transfers", JSON, "{\"to\": \"" + to + "\", \"amount\": " + amount + "}");
     }
 
     private static HttpRequest.Builder numbered(String path, String number) {
@@ -215,17 +182,5 @@ class ShopIT {
 
     private static UUID formId(String page) {
         return UUID.fromString(get(page).replaceAll("(?s).*formId\" value=\"([^\"]*).*", "$1"));
-    }
-
-    private static int status(HttpRequest.Builder request) {
-        return server.send(request).statusCode();
-    }
-
-    private static int rows(String order) {
-        return Integer.parseInt(get("api/ledger/" + order));
-    }
-
-    private static String get(String path) {
-        return server.send(server.request(path)).body().strip();
     }
 }
