@@ -167,7 +167,8 @@ class MigrationIT {
     }
 
     private int statusAs(String user, String path) {
-        return server.send(request(path).header("X-Api-Key", "secret-of-" + user)).statusCode();
+        return server.send(request(path).header("X-Api-Key", "secret-of-" + user))
+                .statusCode();
     }
 
     private HttpResponse<String> post(String path) {

@@ -41,10 +41,13 @@ public class RefundResource {
 
     @POST
     @Path("loop")
-    public Response withLoop(@PathParam("refundId") String refundId, Transfer transfer) throws InterruptedException, TimeoutException {
-        try (Client client = ClientBuilder.newBuilder().readTimeout(30, TimeUnit.SECONDS).build()) {
+    public Response withLoop(@PathParam("refundId") String refundId, Transfer transfer)
+            throws InterruptedException, TimeoutException {
+        try (Client client =
+                ClientBuilder.newBuilder().readTimeout(30, TimeUnit.SECONDS).build()) {
             RetryingClient bank = new RetryingClient(client.target(bankUrl).path("transfers"));
-            return Response.status(bank.transfer("refund-" + refundId, transfer)).build();
+            return Response.status(bank.transfer("refund-" + refundId, transfer))
+                    .build();
         }
     }
 

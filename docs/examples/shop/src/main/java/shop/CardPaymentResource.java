@@ -31,7 +31,9 @@ public class CardPaymentResource {
     @Consumes("application/json")
     @Transactional
     @Idempotent(name = "pay-by-card", type = KeyType.HEADER)
-    @RequestComparison(headers = "X-Account", ignoredFields = {"sentAt", "card.cryptogram"})
+    @RequestComparison(
+            headers = "X-Account",
+            ignoredFields = {"sentAt", "card.cryptogram"})
     public void pay(@HeaderParam("X-Account") String account, CardPayment payment) {
         ledger.add(account, payment.amount());
     }

@@ -22,7 +22,8 @@ public class Ledger {
 
     /** Returns the sum of the account's rows, and locks the rows until the transaction ends. */
     public BigDecimal lockBalance(String account) {
-        TypedQuery<Booking> bookings = entities.createQuery("SELECT b FROM Booking b WHERE b.orderNo = :orderNo", Booking.class);
+        TypedQuery<Booking> bookings =
+                entities.createQuery("SELECT b FROM Booking b WHERE b.orderNo = :orderNo", Booking.class);
         bookings.setParameter("orderNo", account).setLockMode(LockModeType.PESSIMISTIC_WRITE);
         // The first read waits for the lock. Only the second sees the rows that the lock's last owner has added.
         bookings.getResultList();

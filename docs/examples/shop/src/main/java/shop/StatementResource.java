@@ -29,8 +29,11 @@ public class StatementResource {
     @POST
     @Produces("text/plain")
     @Transactional
-    @Idempotent(name = "issue-statement", key = {"#{customer}", "#{month}"})
-    public String issue(@PathParam("customer") String customer, @PathParam("month") String month, @Context SecurityContext caller) {
+    @Idempotent(
+            name = "issue-statement",
+            key = {"#{customer}", "#{month}"})
+    public String issue(
+            @PathParam("customer") String customer, @PathParam("month") String month, @Context SecurityContext caller) {
         if (!maySee(caller, customer)) {
             throw new ForbiddenException();
         }

@@ -15,7 +15,8 @@ final class DatabaseServer implements AutoCloseable {
 
     DatabaseServer() throws SQLException {
         System.setProperty("h2.bindAddress", "127.0.0.1");
-        connection = DriverManager.getConnection("jdbc:h2:" + DATABASE + ";QUERY_STATISTICS=TRUE;QUERY_STATISTICS_MAX_ENTRIES=10000");
+        connection = DriverManager.getConnection(
+                "jdbc:h2:" + DATABASE + ";QUERY_STATISTICS=TRUE;QUERY_STATISTICS_MAX_ENTRIES=10000");
         server = org.h2.tools.Server.createTcpServer("-tcpPort", "0").start();
     }
 

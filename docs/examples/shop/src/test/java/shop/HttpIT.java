@@ -30,7 +30,8 @@ class HttpIT extends AbstractShopIT {
     @BeforeAll
     static void start() throws Exception {
         database = new DatabaseServer();
-        gateway = new Gateway((key, body) -> server.send(postAs(ANN, "transfers", body).header(KEY, key)));
+        gateway = new Gateway(
+                (key, body) -> server.send(postAs(ANN, "transfers", body).header(KEY, key)));
         startShop(Map.of(
                 "database.url", database.url(),
                 "h2.socketConnectTimeout", "60000",
@@ -185,7 +186,9 @@ class HttpIT extends AbstractShopIT {
                 """);
         assertProblem(409, "answer-gone", postAs(SAM, "quotes/SO-7", ""));
 
-        assertThat(database.storedResults()).as("the result, and then the sent response").isEqualTo(storedBefore + 2);
+        assertThat(database.storedResults())
+                .as("the result, and then the sent response")
+                .isEqualTo(storedBefore + 2);
         assertRunsAndReplays(200, postAs(SAM, "quotes/SO-8", ""));
         assertThat(List.of(rows("SO-7"), rows("SO-8"))).containsOnly(1);
     }
@@ -234,7 +237,8 @@ class HttpIT extends AbstractShopIT {
         }
         text.append("\n" + response.body() + "\n");
 
-        assertThat(text.toString().replace(response.uri().getAuthority(), "localhost:8080")).isEqualTo(expected);
+        assertThat(text.toString().replace(response.uri().getAuthority(), "localhost:8080"))
+                .isEqualTo(expected);
     }
 
     private static HttpResponse<String> assertProblem(int status, String code, HttpRequest.Builder request) {
@@ -245,7 +249,8 @@ class HttpIT extends AbstractShopIT {
     }
 
     private static void deposit(String account) {
-        assertThat(status(account(account + "/deposits", 5).header("X-Idempotency-Key", account))).isEqualTo(204);
+        assertThat(status(account(account + "/deposits", 5).header("X-Idempotency-Key", account)))
+                .isEqualTo(204);
     }
 
     private static HttpRequest.Builder account(String path, int amount) {

@@ -123,8 +123,11 @@ class ShopIT extends AbstractShopIT {
     void declinedPurchase_commitsOnce_andItsErrorIsReplayed() {
         String purchase = "{\"order\": \"PO-1\", \"amount\": %d}";
 
-        assertRunsAndReplays(500, server.post("api/purchases", JSON, purchase.formatted(5000)).header(KEY, "declined"));
-        assertRunsAndReplays(204, server.post("api/purchases", JSON, purchase.formatted(5)).header(KEY, "accepted"));
+        assertRunsAndReplays(
+                500,
+                server.post("api/purchases", JSON, purchase.formatted(5000)).header(KEY, "declined"));
+        assertRunsAndReplays(
+                204, server.post("api/purchases", JSON, purchase.formatted(5)).header(KEY, "accepted"));
 
         assertThat(List.of(rows("declined-PO-1"), rows("PO-1"))).containsOnly(1);
     }
