@@ -137,7 +137,7 @@ class LinksTest {
     @Test
     void guide_linksItsPagesInTheOrderOfTheContents() throws IOException {
         List<String> links = Files.readAllLines(ROOT.resolve("docs/README.md")).stream()
-                .filter(line -> line.contains("](guide/"))
+                .filter(line -> line.matches("\\d+\\. .*"))
                 .map(line -> line.substring(line.indexOf('[')).replace("guide/", ""))
                 .toList();
         Path guide = ROOT.resolve("docs/guide");
