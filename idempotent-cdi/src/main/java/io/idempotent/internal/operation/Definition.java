@@ -38,8 +38,9 @@ import io.idempotent.spi.Binding;
  * The effective attributes of {@link Idempotent} for one operation, with configuration overrides and defaults applied.
  * An operation that is defined with a builder has the same attributes.
  *
- * <p>To add an attribute, add a component here and a line in {@link Reader#definition}. Other classes read the
- * attribute through {@link Operation}.
+ * <p>{@link Reader#definition} computes the components, and other classes read them through {@link Operation}. The
+ * annotation gets no further attributes, because they would break programs that implement it. So a new option comes
+ * from a setting or from a separate annotation, as {@code datasource} does.
  *
  * @param keyHeader the header that carries the key; empty to use the header from the settings
  * @param waitsInTransaction whether the application itself has chosen {@link WhenInProgress#WAIT}. The default wait of a
@@ -298,14 +299,18 @@ public record Definition(
                 if (override("period").isPresent()) {
                     problem(
                             Message.UNDECLARED_PERIOD,
-                            "'period' is configured for a method that declares none, and would let its duplicates run; remove the override, or add 'period' to the annotation");
+                            "'period' is configured for a method that declares none, and would let its duplicates"
+                                    + " run; remove the override, or add 'period' to the annotation if the method is a"
+                                    + " job that runs in every period");
                 }
                 return Optional.empty();
             }
             if (isSet("retention", declared.retention())) {
                 problem(
                         Message.PERIOD_CONFLICT,
-                        "'period' cannot be combined with 'retention', since the record expires when the next run is due; remove 'retention'");
+                        "'period' cannot be combined with 'retention', since the record expires when the next run is"
+                                + " due; remove 'retention' from a job, or remove 'period' if each key must run only"
+                                + " once");
             }
             return Optional.of(
                     override("period").orElse(declared.period()).equalsIgnoreCase(Period.OfSchedule.NAME)
