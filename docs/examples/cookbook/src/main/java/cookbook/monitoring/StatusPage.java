@@ -7,8 +7,8 @@ import java.util.List;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
+import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
-import io.idempotent.PeriodicJob;
 import io.idempotent.spi.Monitoring;
 
 /** Supplies the values of an application's own status page. */
@@ -20,11 +20,8 @@ public class StatusPage {
     @Inject
     Monitoring monitoring;
 
-    public List<PeriodicJob> overdueJobs() {
-        List<PeriodicJob> jobs = records.jobs(100);
-        return jobs.stream()
-                .filter(job -> job.state() == PeriodicJob.State.OVERDUE)
-                .toList();
+    public List<String> runningOperations() {
+        return records.running(100).stream().map(IdempotencyRecord::operation).toList();
     }
 
     public boolean isDatabaseUp() {

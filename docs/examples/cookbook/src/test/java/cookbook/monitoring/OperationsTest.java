@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package cookbook.monitoring;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +24,6 @@ import io.idempotent.IdempotencyRecords;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.Refusal;
 import io.idempotent.junit.IdempotentTest;
-import io.idempotent.testkit.TestRecords;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -110,15 +108,13 @@ class OperationsTest {
     }
 
     @Test
-    void statusPage_listsAJobOnlyWhileItIsOverdue() {
-        report.write();
-        assertEquals(List.of(), status.overdueJobs());
+    void statusPage_listsACallOnlyWhileItRuns() throws Exception {
+        Future<Void> running = ledger.startAndPause(() -> vouchers.issue(ANN));
+        assertEquals(List.of("welcome-voucher"), status.runningOperations());
 
-        TestRecords.letPass(Duration.ofHours(2));
-        assertEquals("hourly-stock-report", status.overdueJobs().get(0).operation());
-
-        report.write();
-        assertEquals(List.of(), status.overdueJobs());
+        ledger.resume();
+        running.get();
+        assertEquals(List.of(), status.runningOperations());
         assertTrue(status.isDatabaseUp());
     }
 
