@@ -136,8 +136,17 @@ class RollingUpgradeIT {
     }
 
     @Test
-    void upgradeFromTheLastRelease_withGroupsNodeByNode_keepsOneEffectPerKey() throws Exception {
-        Node old = start("1.3.0", Overlay.shop(Libraries.of(Release.named("1.3.0"))), DefaultsLevel.NEWEST);
+    void upgradeFromRelease13_withGroupsNodeByNode_keepsOneEffectPerKey() throws Exception {
+        upgradeWithGroupsNodeByNode("1.3.0");
+    }
+
+    @Test
+    void upgradeFromRelease14_withGroupsNodeByNode_keepsOneEffectPerKey() throws Exception {
+        upgradeWithGroupsNodeByNode("1.4.0");
+    }
+
+    private void upgradeWithGroupsNodeByNode(String release) throws Exception {
+        Node old = start(release, Overlay.shop(Libraries.of(Release.named(release))), DefaultsLevel.NEWEST);
         Node current = startWhileServing(old, DefaultsLevel.NEWEST);
         firstAtOneThenAtTheOther(old, current);
         firstAtOneThenAtTheOther(current, old);
