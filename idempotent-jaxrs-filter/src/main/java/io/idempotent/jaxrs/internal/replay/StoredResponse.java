@@ -195,9 +195,16 @@ public record StoredResponse(
     boolean isSentAs(StoredResponse sent) {
         return status == sent.status
                 && body.equals(sent.body)
-                && type.map(StoredResponse::withoutParameters).equals(sent.type.map(StoredResponse::withoutParameters))
+                && hasTypeOf(sent)
                 && headers.size() == sent.headers.size()
                 && headers.stream().allMatch(own -> sent.headers.stream().anyMatch(own::isSentAs));
+    }
+
+    private boolean hasTypeOf(StoredResponse other) {
+        // The texts are usually equal, which saves removing their parameters.
+        return type.map(Type::text).equals(other.type.map(Type::text))
+                || type.map(StoredResponse::withoutParameters)
+                        .equals(other.type.map(StoredResponse::withoutParameters));
     }
 
     private static String withoutParameters(Type type) {

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,19 +23,23 @@ import io.idempotent.jaxrs.internal.replay.Resource;
  *
  * @param fields each header and cookie that the annotations name, mapped to true if it is compared and to false if it
  *     is ignored
+ * @param compared the compared headers and cookies, in the order in which they are hashed into the fingerprint
  * @param ignoredBodyFields the JSON paths or form field names that are not compared
  */
-public record ComparisonRules(SortedMap<HeaderOrCookie, Boolean> fields, Set<String> ignoredBodyFields) {
+public record ComparisonRules(
+        SortedMap<HeaderOrCookie, Boolean> fields, List<HeaderOrCookie> compared, Set<String> ignoredBodyFields) {
 
     public static ComparisonRules of(Resource resource) {
-        SortedMap<HeaderOrCookie, Boolean> fields = new TreeMap<>();
+        NavigableMap<HeaderOrCookie, Boolean> fields = new TreeMap<>();
         Set<String> ignoredBodyFields = new HashSet<>();
         for (RequestComparison annotation : annotations(resource)) {
             compared(annotation).forEach(field -> fields.putIfAbsent(field, true));
             ignored(annotation).forEach(field -> fields.putIfAbsent(field, false));
             Collections.addAll(ignoredBodyFields, annotation.ignoredFields());
         }
-        return new ComparisonRules(Collections.unmodifiableSortedMap(fields), Set.copyOf(ignoredBodyFields));
+        List<HeaderOrCookie> compared =
+                fields.keySet().stream().filter(fields::get).toList();
+        return new ComparisonRules(Collections.unmodifiableSortedMap(fields), compared, Set.copyOf(ignoredBodyFields));
     }
 
     /**
@@ -63,13 +67,5 @@ public record ComparisonRules(SortedMap<HeaderOrCookie, Boolean> fields, Set<Str
 
     static Stream<HeaderOrCookie> ignored(RequestComparison annotation) {
         return HeaderOrCookie.all(annotation.ignoredHeaders(), annotation.ignoredCookies());
-    }
-
-    /** Returns the compared headers and cookies, in the order in which they are hashed into the fingerprint. */
-    List<HeaderOrCookie> compared() {
-        return fields.entrySet().stream()
-                .filter(Map.Entry::getValue)
-                .map(Map.Entry::getKey)
-                .toList();
     }
 }

@@ -64,11 +64,13 @@ final class JsonValues {
 
     /** Skips whitespace, and returns the next character without consuming it. At the end of the text it returns 0. */
     private char next() throws NoValueException {
-        while (peek() == ' ' || peek() == '\t' || peek() == '\r' || peek() == '\n') {
+        char next = peek();
+        while (next == ' ' || next == '\t' || next == '\r' || next == '\n') {
             text.get();
+            next = peek();
         }
-        require(peek() != 0 || !text.hasRemaining());
-        return peek();
+        require(next != 0 || !text.hasRemaining());
+        return next;
     }
 
     /** Returns the next character without consuming it, or 0 at the end of the text. */
@@ -199,10 +201,13 @@ final class JsonValues {
 
     /** Reads up to the next quote, backslash or control character. */
     private String unescapedCharacters() {
+        char[] all = text.array();
         int start = text.position();
-        for (char next = peek(); next >= ' ' && next != '"' && next != '\\'; next = peek()) {
-            text.get();
+        int end = start;
+        while (end < all.length && all[end] >= ' ' && all[end] != '"' && all[end] != '\\') {
+            end++;
         }
+        text.position(end);
         return readSince(start);
     }
 
