@@ -4,6 +4,7 @@ package cookbook.jobs;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
@@ -13,6 +14,8 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import javax.sql.DataSource;
 
 import jakarta.ejb.ScheduleExpression;
 import jakarta.ejb.Timer;
@@ -41,12 +44,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @IdempotentTest
 class JobsTest {
     private static final LocalDate TODAY = LocalDate.of(2030, 1, 10);
+    private static final Executor NEW_THREAD = task -> new Thread(task).start();
 
     @Inject
     OpenDays openDays;
 
     @Inject
     BranchReports reports;
+
+    @Inject
+    ArchiveJob archive;
 
     @Inject
     Feeds feeds;
@@ -125,6 +132,61 @@ class JobsTest {
     }
 
     @Test
+    void failedBranch_leavesTheOthersDone_andRunsOnALaterNode(DataSource database) throws Exception {
+        var timer = new BranchTimer();
+        timer.reports = reports;
+        execute(database, "ALTER TABLE ledger ADD CONSTRAINT east_fails CHECK (entry <> 'report for east')");
+        timer.tick(hourlyTimer());
+        assertEquals(0, ledger.rows("report for east"));
+        assertEquals(1, ledger.rows("report for south"));
+
+        execute(database, "ALTER TABLE ledger DROP CONSTRAINT east_fails");
+        timer.tick(hourlyTimer());
+        for (String branch : List.of("north", "east", "south")) {
+            assertEquals(1, ledger.rows("report for " + branch));
+        }
+    }
+
+    @Test
+    void longRun_isNotOverlapped() {
+        warehouse.duringNextCall(this::archiveOnAnotherNode);
+
+        archive.run(hourlyTimer());
+
+        assertEquals(List.of("May", "June"), warehouse.received());
+        assertEquals(List.of(Outcome.IN_PROGRESS, Outcome.EXECUTED), outcomes.seen());
+    }
+
+    @Test
+    void longRunThatFails_keepsItsSteps_andTheNextRunDoesTheRest() throws Exception {
+        Runnable fail = () -> {
+            throw new IllegalArgumentException();
+        };
+        warehouse.duringNextCall(() -> warehouse.duringNextCall(fail));
+        assertThrows(IllegalArgumentException.class, () -> archive.run(hourlyTimer()));
+        assertEquals(1, ledger.rows("archived May"));
+
+        archive.run(hourlyTimer());
+        assertEquals(List.of("May", "June"), warehouse.received());
+    }
+
+    @Test
+    void longRunOfASilentNode_isTakenOverAfterItsLease() throws Exception {
+        warehouse.duringNextCall(() -> {
+            CompletableFuture.runAsync(() -> TestRecords.letPass(Duration.ofSeconds(121)), NEW_THREAD)
+                    .join();
+            archiveOnAnotherNode();
+            assertEquals(List.of("May", "June"), warehouse.received());
+            throw new IllegalArgumentException("The first node has died");
+        });
+
+        assertThrows(IllegalArgumentException.class, () -> archive.run(hourlyTimer()));
+
+        assertEquals(1, ledger.rows("archived May"));
+        assertEquals(1, ledger.rows("archived June"));
+    }
+
+    @Test
     void eachTenant_runsOncePerTick() throws Exception {
         for (String tenant : List.of("first", "second", "first", "second")) {
             tenants.set(tenant);
@@ -187,6 +249,17 @@ class JobsTest {
         TestRecords.letPass(Duration.ofMinutes(62));
 
         assertEquals(List.of("send-digest"), monitor.overdueJobs());
+    }
+
+    private void archiveOnAnotherNode() {
+        CompletableFuture.runAsync(() -> archive.run(hourlyTimer()), NEW_THREAD).join();
+    }
+
+    private static void execute(DataSource database, String sql) throws SQLException {
+        try (var connection = database.getConnection();
+                var statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
     }
 
     private void sendDigestAndWait() {
