@@ -5,41 +5,43 @@ package cookbook.tenants;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import java.util.Map;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
 import javax.sql.DataSource;
 
-import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Alternative;
 import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
 
 import io.idempotent.spi.TenantResolver;
 
-/** Produces a datasource that takes each connection from the pool of the current tenant. */
+/** Takes each connection from the current tenant's pool. Remove {@code @Alternative} when you copy this class. */
 @Alternative
 @ApplicationScoped
 public class RoutingPools {
-    @Resource(lookup = "java:global/jdbc/acme")
-    DataSource acme;
-
-    @Resource(lookup = "java:global/jdbc/globex")
-    DataSource globex;
+    @Inject
+    TenantResolver resolver;
 
     @Produces
     @Singleton
     @Named("routing")
-    DataSource routing(TenantResolver resolver) {
-        Map<String, DataSource> pools = Map.of("acme", acme, "globex", globex);
+    DataSource routing() {
         InvocationHandler toTenantsPool = (proxy, method, arguments) -> {
             try {
-                return method.invoke(pools.get(resolver.tenant().orElseThrow()), arguments);
+                return method.invoke(pool(resolver.tenant().orElseThrow()), arguments);
             } catch (InvocationTargetException failure) {
                 throw failure.getCause();
             }
         };
         Class<?>[] interfaces = {DataSource.class};
         return (DataSource) Proxy.newProxyInstance(getClass().getClassLoader(), interfaces, toTenantsPool);
+    }
+
+    @SuppressWarnings("BanJNDI") // The resolver returns only verified tenants, and the prefix rules out a URL.
+    DataSource pool(String tenant) throws NamingException {
+        return InitialContext.doLookup("jdbc/tenant-" + tenant);
     }
 }

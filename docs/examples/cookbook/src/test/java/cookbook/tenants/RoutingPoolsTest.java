@@ -11,14 +11,18 @@ import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-/** {@code @IdempotentTest} replaces all datasources with one database, so this test creates the producer itself. */
+/** {@code @IdempotentTest} has one database and no JNDI, so this test creates the producer and its pools itself. */
 class RoutingPoolsTest {
     @Test
     void connection_isOfTheCurrentTenantsDatabase() throws Exception {
-        var pools = new RoutingPools();
-        pools.acme = database("ACME");
-        pools.globex = database("GLOBEX");
-        DataSource routing = pools.routing(new CurrentTenant());
+        var pools = new RoutingPools() {
+            @Override
+            DataSource pool(String tenant) {
+                return database(tenant);
+            }
+        };
+        pools.resolver = new CurrentTenant();
+        DataSource routing = pools.routing();
 
         assertEquals("ACME", CurrentTenant.callAs("acme", () -> databaseName(routing)));
         assertEquals("GLOBEX", CurrentTenant.callAs("globex", () -> databaseName(routing)));
