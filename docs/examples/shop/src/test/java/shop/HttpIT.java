@@ -79,6 +79,23 @@ class HttpIT extends AbstractShopIT {
     }
 
     @Test
+    void builder_reportsADuplicateInTheBody() {
+        var donation = postAs(ANN, "donations", transferJson("zoo", 5)).header(KEY, "gift");
+        String first = server.send(donation).body();
+        assertThat(first).contains("\"duplicate\":false");
+        assertThat(server.send(donation).body()).isEqualTo(first.replace("false", "true"));
+
+        var otherAmount = postAs(ANN, "donations", transferJson("zoo", 6));
+        assertProblem(400, "key-invalid", otherAmount);
+        assertProblem(422, "key-reused", otherAmount.header(KEY, "gift"));
+        assertThat(rows("zoo")).isOne();
+
+        assertThat(status(otherAmount.setHeader(KEY, "another gift"))).isEqualTo(200);
+        assertThat(status(donation.setHeader("Authorization", SAM))).isEqualTo(200);
+        assertThat(rows("zoo")).isEqualTo(3);
+    }
+
+    @Test
     void keyHeader_replacesTheUsualHeader() {
         assertRunsAndReplays(204, account("A-1/deposits", 5).header("X-Idempotency-Key", "first"));
         assertRunsAndReplays(204, account("A-1/deposits", 5).header("X-Idempotency-Key", "second"));

@@ -119,6 +119,21 @@ class JobsTest {
     }
 
     @Test
+    void failedDay_isTriedOncePerTick_untilItSucceeds(ClosingAttempts attempts, DataSource database) throws Exception {
+        execute(database, "ALTER TABLE ledger ADD CONSTRAINT closing_fails CHECK (entry NOT LIKE 'closed%')");
+        attempts.attempt(TODAY, hourlyTimer());
+        execute(database, "ALTER TABLE ledger DROP CONSTRAINT closing_fails");
+        attempts.attempt(TODAY, hourlyTimer());
+        assertEquals(0, ledger.rows("closed " + TODAY), "a late node does not repeat the tick");
+
+        for (LocalDate day : List.of(TODAY, TODAY, TODAY.plusDays(1))) {
+            TestRecords.letPass(Duration.ofHours(1));
+            attempts.attempt(day, hourlyTimer());
+            assertEquals(1, ledger.rows("closed " + day));
+        }
+    }
+
+    @Test
     void eachKey_runsOncePerTick() throws Exception {
         reports.write("north", hourlyTimer());
         reports.write("north", hourlyTimer());

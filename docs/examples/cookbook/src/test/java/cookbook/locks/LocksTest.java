@@ -106,6 +106,21 @@ class LocksTest {
     }
 
     @Test
+    void lockInsideAnIdempotentMethod_letsOtherKeysWait_andDuplicatesDoNotRun(GoodsReceipts receipts) throws Exception {
+        var sameArticle = new FutureTask<>(Executors.callable(() -> receipts.receive("D-2", "tea")));
+        warehouse.duringNextCall(() -> {
+            startAndLetWait(sameArticle);
+            onOtherThread(() -> receipts.receive("D-3", "rice"));
+        });
+
+        receipts.receive("D-1", "tea");
+        sameArticle.get();
+        receipts.receive("D-1", "tea");
+
+        assertEquals(List.of("receive D-3", "receive D-1", "receive D-2"), warehouse.received());
+    }
+
+    @Test
     void lockInTheCallersTransaction_isHeldUntilItsCommit() throws Exception {
         var recount = new FutureTask<>(Executors.callable(() -> articles.recount("tea")));
         caller.begin();
