@@ -86,7 +86,7 @@ class HttpIT extends AbstractShopIT {
         assertThat(server.send(donation).body()).isEqualTo(first.replace("false", "true"));
 
         var otherAmount = postAs(ANN, "donations", transferJson("zoo", 6));
-        assertProblem(400, "key-invalid", otherAmount);
+        assertProblem(400, "key-missing", otherAmount);
         assertProblem(422, "key-reused", otherAmount.header(KEY, "gift"));
         assertThat(rows("zoo")).isOne();
 

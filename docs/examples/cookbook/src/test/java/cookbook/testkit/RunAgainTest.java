@@ -13,7 +13,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** The ways of docs/faq.md to let repeated calls run in a test. */
 @IdempotentTest(
-        settings = {"idempotent.store=memory", "cookbook.monitoring.Vouchers/issue/Idempotent/whenSucceeded=RUN_AGAIN"})
+        settings = {
+            "idempotent.store=memory",
+            "cookbook.Orders/importOrder/Idempotent/durability=AUTO",
+            "cookbook.monitoring.Vouchers/issue/Idempotent/whenSucceeded=RUN_AGAIN"
+        })
 class RunAgainTest {
     @Test
     void overriddenMethod_runsEachTime(Vouchers vouchers, Ledger ledger) throws Exception {
