@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import jakarta.json.JsonObject;
+
 import io.idempotent.it.browser.Browser;
 import io.idempotent.testing.Eventually;
 
@@ -41,8 +43,11 @@ record Tab(Browser browser, Form form, Network network, RunningShop shop) {
         return navigate(() -> browser.send("Page.reload", Map.of()));
     }
 
+    /** Uses the browser's own history. A script in the page could be destroyed before it has returned its result. */
     Tab back(int pages) {
-        return navigate(() -> browser.value("history.go(-" + pages + ")"));
+        JsonObject history = browser.send("Page.getNavigationHistory", Map.of());
+        JsonObject earlier = history.getJsonArray("entries").getJsonObject(history.getInt("currentIndex") - pages);
+        return navigate(() -> browser.send("Page.navigateToHistoryEntry", Map.of("entryId", earlier.getInt("id"))));
     }
 
     private Tab navigate(Runnable step) {
