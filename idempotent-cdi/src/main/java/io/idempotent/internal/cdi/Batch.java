@@ -242,7 +242,7 @@ final class Batch<E> {
         }
         keyed.namedAs().ifPresent(tenants::add);
         try {
-            Call call = keyed.identified();
+            Call call = keyed.asBatchItem();
             items.add(new Item(
                     index, call, () -> runtime.callFactory().tenantCheck().runItem(call, work, value)));
             return Optional.empty();

@@ -60,7 +60,21 @@ final class CallFactory {
                         .read(operation.name(), operation.definition().type(), arguments, operation.warnings()::once));
     }
 
+    /** Creates a call that runs on its own. */
     Call call(Operation operation, CallKey key) {
+        Call call = identified(operation, key);
+        if (!key.isMissing()) {
+            checkStoreBean(operation);
+        }
+        return call;
+    }
+
+    /** Creates an item of a batch. The store bean needs no check, because a batch always has a transaction. */
+    Call batchItem(Operation operation, CallKey key) {
+        return identified(operation, key);
+    }
+
+    private Call identified(Operation operation, CallKey key) {
         String name = operation.name();
         if (!operation.isAsync()) {
             CdiLookup.rejectEventLoop(name);
@@ -85,7 +99,7 @@ final class CallFactory {
                     origin(tenant, name, key.text()));
         }
         Digest digest = DigestEncoder.digest(tenant, principal, name, key.parts());
-        return new Call(withStore(operation, tenant), digest, key.payload(), origin(tenant, name, key.text()))
+        return new Call(stores.forTenant(operation, tenant), digest, key.payload(), origin(tenant, name, key.text()))
                 .comparedByName(key.payloadByName());
     }
 
@@ -103,8 +117,9 @@ final class CallFactory {
                 Optional.of(request.principal()),
                 operation.definition().type() == KeyType.TOKEN ? "" : name,
                 List.of(CanonicalValue.text(request.key())));
+        checkStoreBean(operation);
         return new Call(
-                withStore(operation, tenant),
+                stores.forTenant(operation, tenant),
                 digest,
                 request.fingerprint(),
                 origin(tenant, name, request.key()),
@@ -112,9 +127,8 @@ final class CallFactory {
                 request.usableUntil());
     }
 
-    private Operation withStore(Operation operation, Optional<String> tenant) {
-        stores.checkBeanAtFirstCall(operation);
-        return stores.forTenant(operation, tenant);
+    private void checkStoreBean(Operation operation) {
+        stores.volatileBeanCheck().ifPresent(check -> check.beforeCall(operation));
     }
 
     private Reservation.Origin origin(Optional<String> tenant, String operation, String key) {

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -24,6 +25,7 @@ import io.idempotent.internal.call.CallDriver.Invocation;
 import io.idempotent.internal.call.SyncDriver;
 import io.idempotent.internal.deployment.ContentKeyCheck;
 import io.idempotent.internal.key.KeyTemplate;
+import io.idempotent.internal.key.KeyTemplate.CallKey;
 import io.idempotent.internal.operation.Call;
 import io.idempotent.internal.operation.Operation;
 import io.idempotent.internal.tenant.TenantCheck;
@@ -94,7 +96,7 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
             T value = (T) runtime.<@Nullable Object>separated(
                     operation.warnings(),
                     operation.transaction(),
-                    () -> runOnce(identified(), skipped::set, () -> {
+                    () -> runOnce(identifiedBy(runtime.callFactory()::call), skipped::set, () -> {
                         ran.set(true);
                         return work.call();
                     }));
@@ -126,17 +128,19 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
             return name().equals(operationName);
         }
 
-        Call identified() {
+        Call asBatchItem() {
+            return identifiedBy(runtime.callFactory()::batchItem);
+        }
+
+        private Call identifiedBy(BiFunction<Operation, CallKey, Call> factory) {
             for (Object part : key) {
                 if (part instanceof KeyPart described && described.isContent()) {
                     ContentKeyCheck.checkRetention(operation.definition(), operation.warnings()::once);
                 }
             }
-            Call call = runtime.callFactory()
-                    .call(
-                            operation,
-                            KeyTemplate.ofValues(
-                                    name(), operation.definition().type(), key, payload, operation.warnings()::once));
+            CallKey values = KeyTemplate.ofValues(
+                    name(), operation.definition().type(), key, payload, operation.warnings()::once);
+            Call call = factory.apply(operation, values);
             // If the call has no tenant, but the thread that called key(...) had one, the tenant was probably lost, so
             // check for that. Two different tenants are allowed, because an application may run one KeyedCall for each
             // tenant in turn.

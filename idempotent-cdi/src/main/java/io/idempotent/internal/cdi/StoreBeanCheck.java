@@ -107,19 +107,4 @@ final class StoreBeanCheck {
         }
         return problems;
     }
-
-    /** Warns if an application's only store is a volatile one that could be durable. */
-    static void warnIfTransactional(IdempotencyStore volatileStore) {
-        try {
-            if (volatileStore.completesInTransaction()) {
-                Warnings.log(new Problem(
-                        Message.TRANSACTIONAL_STORE_IS_VOLATILE,
-                        "idempotent.store",
-                        "the store bean completes in transactions, but counts as volatile, so a call without a"
-                                + " transaction can write, fail and write again; set idempotent.store=custom"));
-            }
-        } catch (RuntimeException notReady) {
-            // The call is about to use the bean, and reports this failure itself.
-        }
-    }
 }

@@ -9,13 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.idempotent.KeyType;
-import io.idempotent.Recovery;
 import io.idempotent.internal.database.DeferredStore;
 import io.idempotent.internal.datasource.CachedLookup;
 import io.idempotent.internal.datasource.DatabaseFactory;
@@ -73,7 +71,6 @@ final class Stores {
     private final Optional<CircuitBreaker> redis;
     private final DatabaseFactory factory;
     private final ServerLookup cached;
-    private final Supplier<Optional<Transaction>> transactions;
     private final boolean isPerTenant;
     private final boolean sharesTestDatabase;
     private final boolean wantsDatabase;
@@ -83,7 +80,7 @@ final class Stores {
     private final Optional<MemoryStore> memory;
     private final Optional<CustomStore> custom;
     private final Optional<IdempotencyStore> volatileStore;
-    private final AtomicBoolean isBeanChecked = new AtomicBoolean();
+    private final Optional<VolatileBeanCheck> volatileBeanCheck;
 
     /**
      * Opens the stores. Opening the database is postponed if the application may still have to migrate it.
@@ -104,7 +101,7 @@ final class Stores {
         this.resources = resources;
         cached = new CachedLookup(server);
         // Look up the transactions now, while the thread can resolve their JNDI name. CachedLookup retains the result.
-        transactions = ServerTransactions.of(cached);
+        Supplier<Optional<Transaction>> transactions = ServerTransactions.of(cached);
         isPerTenant = server.has(TenantDatabases.class);
         check = new DatasourceCheck(ServerTransactions.exist(server), isPerTenant);
         sharesTestDatabase = server.has(SharedTestDatabase.class);
@@ -126,7 +123,9 @@ final class Stores {
         volatileStore = memory.map(IdempotencyStore.class::cast)
                 .or(() -> settings.hasCustomStore() ? Optional.empty() : server.bean(IdempotencyStore.class))
                 .or(this::redis);
-        isBeanChecked.set(wantsDatabase || !server.has(IdempotencyStore.class));
+        volatileBeanCheck = volatileStore
+                .filter(store -> !wantsDatabase && server.has(IdempotencyStore.class))
+                .map(bean -> new VolatileBeanCheck(bean, transactions));
     }
 
     /** Returns the datasources that the methods name. An operation that cannot use its datasource is a problem. */
@@ -243,28 +242,9 @@ final class Stores {
         factory.whenOpen(listener);
     }
 
-    /**
-     * Warns once if the application may have forgotten {@code idempotent.store=custom}. Asking the bean creates it,
-     * which can block. So that is left to a synchronous call, which needs the bean anyway.
-     */
-    void checkBeanAtFirstCall(Operation operation) {
-        if (isBeanChecked.get() || operation.isAsync()) {
-            return;
-        }
-        if (mayWriteTwice(operation) && !isBeanChecked.getAndSet(true)) {
-            volatileStore.ifPresent(StoreBeanCheck::warnIfTransactional);
-        }
-    }
-
-    /** Returns whether the current call has no transaction, and its operation has not accepted a second run. */
-    private boolean mayWriteTwice(Operation operation) {
-        Definition definition = operation.definition();
-        if (operation.transaction().isTransactional()
-                || definition.isDurabilityDeclared()
-                || definition.recovery() != Recovery.UNSPECIFIED) {
-            return false;
-        }
-        return !operation.joins() || transactions.get().isEmpty();
+    /** Returns the check of the application's store bean, if that bean is volatile and there is no database. */
+    Optional<VolatileBeanCheck> volatileBeanCheck() {
+        return volatileBeanCheck;
     }
 
     /** Returns the operation with the tenant's own store if each tenant has a database, and otherwise unchanged. */

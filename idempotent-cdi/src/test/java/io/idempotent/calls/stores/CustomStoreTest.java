@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 
+import io.idempotent.CallResult;
 import io.idempotent.DocumentNumbers;
 import io.idempotent.Durability;
 import io.idempotent.Idempotency;
@@ -18,6 +19,7 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
 import io.idempotent.IdempotentOperation;
+import io.idempotent.IdempotentOperation.ItemAction;
 import io.idempotent.KeyedCall;
 import io.idempotent.OperationBuilder;
 import io.idempotent.Recovery;
@@ -156,10 +158,36 @@ class CustomStoreTest {
         operation("mail").recovery(Recovery.RETRY).build().key("a").run(() -> {});
         application.bean(Desk.class).sell("a");
         order.key("a").run(() -> pay.key("a").run(() -> {}));
+        assertThat(pay.runBatch(List.of("a", "c"), pay::key, item -> {})).containsExactly("c");
+        assertThat(pay.runEach(List.of("c", "d"), pay::key, item -> {}))
+                .extracting(CallResult::status)
+                .containsExactly(CallResult.Status.REPLAYED, CallResult.Status.RAN);
         assertThat(log.warnings()).noneMatch(line -> line.contains("IDEMPOTENT-814"));
 
         pay.key("b").run(() -> {});
         assertThat(log.warnings()).anyMatch(line -> line.contains("IDEMPOTENT-814"));
+    }
+
+    /** This is why a batch gets no warning. */
+    @Test
+    void withoutTheSetting_aBatchThatWritesAndThrows_booksOnce() throws Exception {
+        application = Application.start(Map.of(), StoreBean.class, Ledger.class);
+        application.execute(Ledger.table(application.database()));
+        IdempotentOperation<Void> pay = operation("pay").build();
+        Ledger ledger = application.bean(Ledger.class);
+        List<String> orders = List.of("a", "b");
+        ItemAction<String> failing = order -> {
+            ledger.add(order);
+            throw new ArithmeticException();
+        };
+
+        assertThatThrownBy(() -> pay.runBatch(orders, pay::key, failing)).isInstanceOf(ArithmeticException.class);
+        pay.runEach(orders, pay::key, failing);
+        assertThat(rows()).isZero();
+
+        pay.runBatch(orders, pay::key, ledger::add);
+        pay.runEach(orders, pay::key, ledger::add);
+        assertThat(rows()).isEqualTo(2);
     }
 
     @Test
