@@ -108,12 +108,12 @@ public final class DatabasePerTenant implements Databases {
 
     /**
      * Notes that the application has started, and returns a problem that fails the deployment if the datasource is
-     * missing. A failure of a tenant's database never fails the deployment.
+     * missing or cannot be created. A failure of a tenant's database never fails the deployment.
      */
     @Override
     public List<Problem> applicationStarted() {
         hasApplicationStarted = true;
-        return SqlBackend.missingDatasource(resources, datasource).stream()
+        return SqlBackend.lookupProblems(resources, datasource).stream()
                 .map(text -> new Problem(Message.UNUSABLE_DATASOURCE, "idempotent.datasource", text))
                 .toList();
     }

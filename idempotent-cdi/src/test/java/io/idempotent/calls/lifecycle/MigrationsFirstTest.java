@@ -45,6 +45,7 @@ import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.LogBook;
+import io.idempotent.testing.RoutedTenants;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -267,6 +268,17 @@ class MigrationsFirstTest {
         Map<String, String> settings = Map.of("idempotent.datasource", name);
 
         assertThatThrownBy(() -> Application.start(TestDatabase.H2, settings, Payments.class, BrokenPools.class))
+                .hasStackTraceContaining("IDEMPOTENT-202")
+                .hasStackTraceContaining("IllegalStateException: no pool today");
+    }
+
+    @Test
+    void routingDatasourceThatCanNeverBeCreated_failsDeployment() {
+        new RoutedTenants();
+        Map<String, String> settings = Map.of("idempotent.datasource", "dependent");
+
+        assertThatThrownBy(() -> Application.start(
+                        TestDatabase.H2, settings, Payments.class, BrokenPools.class, RoutedTenants.Databases.class))
                 .hasStackTraceContaining("IDEMPOTENT-202")
                 .hasStackTraceContaining("IllegalStateException: no pool today");
     }

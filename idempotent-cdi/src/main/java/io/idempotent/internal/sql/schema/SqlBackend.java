@@ -107,11 +107,25 @@ public final class SqlBackend {
         }
     }
 
-    /** Looks the datasource up, and returns an error message if it does not exist. */
-    public static Optional<String> missingDatasource(ServerLookup server, String datasource) {
-        return DataSourceLookup.find(server, datasource).isPresent()
-                ? Optional.empty()
-                : Optional.of(notFound(new DatasourceName(datasource, true)));
+    /** Looks the datasource up, and returns an error message if it does not exist or cannot be created. */
+    public static List<String> lookupProblems(ServerLookup server, String datasource) {
+        List<String> problems = new ArrayList<>();
+        find(server, new DatasourceName(datasource, true), problems::add);
+        return problems;
+    }
+
+    private static Optional<DataSource> find(ServerLookup server, DatasourceName name, Consumer<String> problems) {
+        Optional<DataSource> source;
+        try {
+            source = DataSourceLookup.find(server, name.name());
+        } catch (RuntimeException failure) {
+            problems.accept(notCreated(name.name(), failure));
+            return Optional.empty();
+        }
+        if (source.isEmpty()) {
+            problems.accept(notFound(name));
+        }
+        return source;
     }
 
     private static String notFound(DatasourceName name) {
@@ -137,15 +151,8 @@ public final class SqlBackend {
             Consumer<String> problems,
             Session.SqlFunction<SqlDatabase, List<String>> checks) {
         DatasourceName name = DatasourceName.of(datasource, settings);
-        Optional<DataSource> source;
-        try {
-            source = DataSourceLookup.find(server, datasource);
-        } catch (RuntimeException failure) {
-            problems.accept(notCreated(datasource, failure));
-            return Optional.empty();
-        }
+        Optional<DataSource> source = find(server, name, problems);
         if (source.isEmpty()) {
-            problems.accept(notFound(name));
             return Optional.empty();
         }
         Optional<TransactionSynchronizationRegistry> registry = ServerTransactions.registry(server);
