@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @OnDatabases(TestDatabase.POSTGRESQL)
 class HeapOnlyUpdateTest extends AbstractSqlTest {
     private static final Reservation.Origin ORIGIN = new Reservation.Origin(Optional.empty(), "charge", "key");
+    private static final String PRESENT = "SELECT CAST(FLOOR(date_part('epoch', clock_timestamp()) * 1000) AS BIGINT)";
 
     private long counted(String counter) {
         return server().number("SELECT " + counter
@@ -59,6 +60,10 @@ class HeapOnlyUpdateTest extends AbstractSqlTest {
         });
     }
 
+    /**
+     * The expiry is not compared with {@code handled_at}, because PostgreSQL reads its clock anew for that column, and
+     * may by then have reached the next millisecond.
+     */
     @Test
     void completionAfterTheMargin_isRetainedForItsWholeRetention() throws Exception {
         Hold slow = acquired(anyDigest());
@@ -67,11 +72,17 @@ class HeapOnlyUpdateTest extends AbstractSqlTest {
                         "UPDATE idempotency_reservation SET expires_at = expires_at - ? WHERE id = ?",
                         Duration.ofMinutes(5).toMillis(),
                         id);
+        String expiry = "SELECT expires_at FROM idempotency_reservation WHERE id = ?";
 
-        server().inTransaction(() -> store.complete(slow, keep("result")));
+        server().inTransaction(() -> {
+            long endOfMethod = server().number(PRESENT);
+            long endOfRetention = endOfMethod + RETENTION.toMillis();
+            assertThat(server().number(expiry, id)).isLessThan(endOfRetention);
 
-        assertThat(server().number("SELECT expires_at - handled_at FROM idempotency_reservation WHERE id = ?", id))
-                .isGreaterThanOrEqualTo(RETENTION.toMillis());
+            store.complete(slow, keep("result"));
+
+            assertThat(server().number(expiry, id)).isGreaterThanOrEqualTo(endOfRetention);
+        });
     }
 
     /** Else each scan for expired leases would read all completed calls of such operations. */
