@@ -37,6 +37,14 @@ import org.jspecify.annotations.Nullable;
 public final class OneDatabase extends LazyDatabase implements Databases {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
 
+    /**
+     * How long the background check leaves a datasource alone that the server has yet to bind, unless the application
+     * starts sooner. Payara creates the pool of a {@code @DataSourceDefinition} at its first lookup, and a second lookup
+     * fails meanwhile. If the second lookup is the application's, the deployment fails. The timeout is short, because
+     * readiness is down until then if the server never reports the start and no call arrives.
+     */
+    static final Duration BINDING_TIMEOUT = Duration.ofMinutes(1);
+
     private final DatasourceName name;
     private final Peers peers;
     private final Supplier<SchemaState> state;
@@ -48,6 +56,7 @@ public final class OneDatabase extends LazyDatabase implements Databases {
     private volatile Optional<SqlStore> checked = Optional.empty();
     private volatile List<String> lastProblems = List.of();
     private volatile @Nullable Background background;
+    private volatile boolean wasUnbound;
     private volatile boolean hasApplicationStarted;
 
     /** What the application's other datasources change for this one. */
@@ -89,7 +98,9 @@ public final class OneDatabase extends LazyDatabase implements Databases {
 
     @Override
     public List<Problem> problems() {
-        return state.get() == SchemaState.SETTLED ? unusable(check()) : List.of();
+        SchemaState found = state.get();
+        wasUnbound = found == SchemaState.UNBOUND;
+        return found == SchemaState.SETTLED ? unusable(check()) : List.of();
     }
 
     private List<String> check() {
@@ -131,8 +142,9 @@ public final class OneDatabase extends LazyDatabase implements Databases {
      */
     @Override
     public List<Problem> applicationStarted() {
-        hasApplicationStarted = true;
         List<String> problems = tryOpening();
+        // Set this only now, so that the background check does not look the datasource up during the first lookup.
+        hasApplicationStarted = true;
         if (problems.isEmpty()) {
             return List.of();
         }
@@ -147,7 +159,10 @@ public final class OneDatabase extends LazyDatabase implements Databases {
     }
 
     void retry() {
-        if (!hasApplicationStarted && ticker.getAsLong() - createdAt < STARTUP_TIMEOUT.toNanos()) {
+        if (wasUnbound && isStarting(BINDING_TIMEOUT)) {
+            return;
+        }
+        if (isStarting(STARTUP_TIMEOUT)) {
             // The application is still starting, so failures are not logged here; applicationStarted() reports them.
             if (state.get() == SchemaState.SETTLED) {
                 tryOpening();
@@ -161,6 +176,10 @@ public final class OneDatabase extends LazyDatabase implements Databases {
         if (!problems.isEmpty() && wasMissing == (state.get() == SchemaState.MISSING)) {
             log(wasMissing ? missing(problems) : failed(problems));
         }
+    }
+
+    private boolean isStarting(Duration timeout) {
+        return !hasApplicationStarted && ticker.getAsLong() - createdAt < timeout.toNanos();
     }
 
     /**
