@@ -47,6 +47,8 @@ class PayaraReadinessIT {
         try (PayaraMicroServer server = new PayaraMicroServer("Payara readiness", "payara-micro", Jdk.from(17))) {
             server.start(Map.of(), List.of(worker));
             Eventually.holds(Duration.ofMinutes(1), () -> server.log().contains("started with 1 operation"));
+            // The WAR can respond before Payara has completed its deployment.
+            Eventually.holds(Duration.ofMinutes(1), () -> server.log().contains(" ready in "));
             return new Http(server.address(worker)).get("/health/ready");
         }
     }
