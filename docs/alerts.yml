@@ -1,4 +1,4 @@
-# Prometheus alerting rules. operations.md describes the metrics.
+# Prometheus alerting rules. operations/monitoring.md describes the metrics.
 # Micrometer's OTLP registry exports the duration of calls in milliseconds, so the rules ask for both names.
 groups:
   - name: idempotent

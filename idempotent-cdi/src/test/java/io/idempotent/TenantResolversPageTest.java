@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-/** The resolvers of {@code docs/multi-tenancy.md} that need the classes of a server. */
+/** The resolvers of {@code docs/operations/multi-tenancy.md} that need the classes of a server. */
 @Tag("slow")
 class TenantResolversPageTest {
     private static Page.Application types;

@@ -33,7 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Which failures are final, and which warnings report a mistake, as docs/transactions.md describes it. */
+/** Which failures are final, and which warnings report a mistake, as docs/reference/transactions.md describes it. */
 @IdempotentTest
 class FailuresTest {
     @RegisterExtension

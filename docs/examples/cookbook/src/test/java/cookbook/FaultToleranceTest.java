@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-/** What docs/transactions.md says of Fault Tolerance, with SmallRye's implementation. The cookbook's priority is 180. */
+/** What docs/reference/transactions.md says of Fault Tolerance, with SmallRye's implementation. The cookbook's priority is 180. */
 @IdempotentTest
 class FaultToleranceTest {
     @Inject

@@ -32,7 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The outcomes that docs/transactions.md describes, in its order. */
+/** The outcomes that docs/reference/transactions.md describes, in its order. */
 @IdempotentTest
 class TransactionsTest {
     @Inject

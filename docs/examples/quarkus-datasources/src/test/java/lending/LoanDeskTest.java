@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-/** The outcomes that docs/how-to/several-datasources.md describes. Each test has its own book. */
+/** The outcomes that docs/operations/several-datasources.md describes. Each test has its own book. */
 @QuarkusTest
 class LoanDeskTest {
     @Inject

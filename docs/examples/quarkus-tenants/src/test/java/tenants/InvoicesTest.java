@@ -34,7 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The outcomes that docs/multi-tenancy.md describes for a database per tenant. Each test has its own invoice. */
+/** The outcomes that docs/operations/multi-tenancy.md describes for a database per tenant. Each test has its own invoice. */
 @QuarkusTest
 class InvoicesTest {
     private static final long RECONCILED_INVOICE = 4;

@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The jobs of docs/how-to/scheduled-jobs.md, on two nodes that share a database. Their timers fire every minute. The
+ * The jobs of docs/tasks/scheduled-jobs.md, on two nodes that share a database. Their timers fire every minute. The
  * tests of the export come first, so that the others need not wait for further ticks.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * The HTTP API for the people who operate the application. It lists calls that are running, have failed or are in doubt
  * (nobody knows whether they took effect). Operators can record whether such a call took effect, run it again, or erase
  * its record. The console page is at {@code idempotent/console}. If your {@code Application} lists its classes itself,
- * add this class to enable the API. {@code docs/operations.md} describes the requests.
+ * add this class to enable the API. {@code docs/operations/monitoring.md} describes the requests.
  *
  * <p>Only callers with the role that {@code idempotent.http.operators-role} names are served. All others get the
  * response for a URL that does not exist, whatever they send. For that reason one path takes all requests, and no

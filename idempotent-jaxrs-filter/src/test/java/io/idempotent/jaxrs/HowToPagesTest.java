@@ -97,9 +97,9 @@ class HowToPagesTest {
     @Test
     void guide() throws Exception {
         List<Page> pages = List.of(
-                Page.of("guide/first-method.md"),
-                Page.of("guide/keys.md", "Payment", "PaymentDesk", "NotificationResource"),
-                Page.of("guide/failures.md"));
+                Page.of("start/first-method.md"),
+                Page.of("start/keys.md", "Payment", "PaymentDesk", "NotificationResource"),
+                Page.of("start/failures.md"));
         play(pages, server -> assertThat(rows(server, "bob")).isOne());
     }
 }

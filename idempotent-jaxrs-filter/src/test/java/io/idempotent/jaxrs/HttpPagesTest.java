@@ -73,7 +73,7 @@ class HttpPagesTest {
     @ParameterizedTest
     @EnumSource(Refusal.class)
     void everyProblemType_leadsToItsPlaceOnThePage(Refusal problem) throws IOException {
-        assertThat(Files.readAllLines(DOCS.resolve("http.md")))
+        assertThat(Files.readAllLines(DOCS.resolve("reference/http.md")))
                 .filteredOn(line -> line.contains("<a id=\"" + problem.id() + "\"></a>"))
                 .singleElement()
                 .asString()

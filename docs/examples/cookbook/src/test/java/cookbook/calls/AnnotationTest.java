@@ -35,7 +35,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The outcomes that docs/annotation.md describes for the attributes and for keys. */
+/** The outcomes that docs/reference/annotation.md describes for the attributes and for keys. */
 @IdempotentTest(settings = "idempotent.reconcile.interval=1d")
 class AnnotationTest {
     private static final TopUp TOP_UP = new TopUp("P-1", "alice", 500);

@@ -27,7 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-/** Which interceptors run for a duplicate, and whose results are stored, as docs/annotation.md describes it. */
+/** Which interceptors run for a duplicate, and whose results are stored, as docs/reference/annotation.md describes it. */
 @IdempotentTest
 class InterceptorsTest {
     @Inject

@@ -29,7 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-/** The codec of docs/annotation.md replays its own types, and leaves the rest to JSON. */
+/** The codec of docs/reference/annotation.md replays its own types, and leaves the rest to JSON. */
 @IdempotentTest(include = ProtobufAndMoneyCodec.class)
 class ResultCodecTest {
     @Inject

@@ -40,7 +40,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The outcomes that docs/how-to/scheduled-jobs.md describes. The shop example tests the timers on a server. */
+/** The outcomes that docs/tasks/scheduled-jobs.md describes. The shop example tests the timers on a server. */
 @IdempotentTest
 class JobsTest {
     private static final LocalDate TODAY = LocalDate.of(2030, 1, 10);

@@ -36,7 +36,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The outcomes that docs/programmatic.md describes, in its order. */
+/** The outcomes that docs/reference/programmatic.md describes, in its order. */
 @IdempotentTest
 class ProgrammaticTest {
     private static final Deposit FIRST = new Deposit("north", "T-1", 500);

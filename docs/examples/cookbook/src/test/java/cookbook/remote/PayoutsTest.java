@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-/** The outcomes of the usual case in docs/guide/remote-calls.md. */
+/** The outcomes of the usual case in docs/tasks/remote-calls.md. */
 @IdempotentTest
 class PayoutsTest {
     @Inject

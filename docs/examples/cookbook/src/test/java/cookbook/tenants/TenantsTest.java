@@ -30,7 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The outcomes that docs/multi-tenancy.md describes for tenants that share their tables. */
+/** The outcomes that docs/operations/multi-tenancy.md describes for tenants that share their tables. */
 @IdempotentTest(include = CurrentTenant.class)
 class TenantsTest {
     @Inject

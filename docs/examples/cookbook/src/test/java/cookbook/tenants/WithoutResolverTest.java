@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** The mistake that docs/multi-tenancy.md begins with. */
+/** The mistake that docs/operations/multi-tenancy.md begins with. */
 @IdempotentTest
 class WithoutResolverTest {
     @Test

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** The ways of docs/faq.md to let repeated calls run in a test. */
+/** The ways of docs/reference/faq.md to let repeated calls run in a test. */
 @IdempotentTest(
         settings = {
             "idempotent.store=memory",

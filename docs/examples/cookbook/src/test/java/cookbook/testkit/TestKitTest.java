@@ -29,7 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The tests that docs/test-kit.md shows. */
+/** The tests that docs/reference/test-kit.md shows. */
 @IdempotentTest(settings = "idempotent.sql.retention=1h", exclude = SkippedReports.class)
 class TestKitTest {
     @Inject

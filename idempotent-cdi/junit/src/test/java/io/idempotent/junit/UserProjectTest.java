@@ -84,9 +84,9 @@ class UserProjectTest {
     void guide_passes() throws Exception {
         Page.compiled(
                 folder,
-                Page.of("guide/first-method.md", "Ledger"),
-                Page.of("guide/keys.md", "Payment", "PaymentDesk"),
-                Page.of("guide/testing.md", "PaymentDeskTest"));
+                Page.of("start/first-method.md", "Ledger"),
+                Page.of("start/keys.md", "Payment", "PaymentDesk"),
+                Page.of("start/testing.md", "PaymentDeskTest"));
 
         TestExecutionSummary summary = launch("shop.PaymentDeskTest");
 

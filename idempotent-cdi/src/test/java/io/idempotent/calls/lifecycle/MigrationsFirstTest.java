@@ -211,11 +211,11 @@ class MigrationsFirstTest {
         }
     }
 
-    /** The application's user owns no table, and has only what {@code docs/tables.md} grants. */
+    /** The application's user owns no table, and has only what {@code docs/operations/tables.md} grants. */
     @ParameterizedTest
     @DatabaseSource({"POSTGRESQL, validate", "POSTGRESQL, create"})
     void userWithTheManualsPrivileges_runsCallsOnce(TestDatabase database, String mode) throws Exception {
-        List<String> grants = Files.readAllLines(Path.of("../docs/tables.md")).stream()
+        List<String> grants = Files.readAllLines(Path.of("../docs/operations/tables.md")).stream()
                 .filter(line -> line.startsWith("GRANT "))
                 .toList();
         assertThat(grants).hasSize(3);

@@ -241,7 +241,7 @@ class SchemaPerTenantTest {
         }
     }
 
-    /** Row-level security: the transaction goes on under a role that was granted what docs/tables.md names. */
+    /** Row-level security: the transaction goes on under a role that was granted what docs/operations/tables.md names. */
     @Test
     void roleOfTheTenant_booksOnce() throws Exception {
         application.execute("CREATE ROLE " + north);

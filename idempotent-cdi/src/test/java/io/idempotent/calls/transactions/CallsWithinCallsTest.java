@@ -20,7 +20,7 @@ class CallsWithinCallsTest {
         return application;
     }
 
-    /** docs/compatibility.md: a record or call without a payload matches any. */
+    /** docs/reference/compatibility.md: a record or call without a payload matches any. */
     @Test
     void callWithAPayload_matchesOneWithoutInTheSameTransaction() throws Exception {
         try (Application application = start()) {

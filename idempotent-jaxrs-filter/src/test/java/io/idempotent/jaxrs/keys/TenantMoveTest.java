@@ -33,7 +33,7 @@ import org.postgresql.copy.CopyManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Follows the runbook of {@code docs/runbooks.md}: the tenant "north" leaves the database that it shares with "south". */
+/** Follows the runbook of {@code docs/operations/runbooks.md}: the tenant "north" leaves the database that it shares with "south". */
 @Tag("slow")
 @Tag("one-runtime")
 class TenantMoveTest {
@@ -117,7 +117,7 @@ class TenantMoveTest {
             throws Exception {
         Files.writeString(sources.resolve("Shop.java"), SHOP);
         GoldenServer.compile(List.of(sources), classes);
-        String page = Page.source("docs/runbooks.md");
+        String page = Page.source("docs/operations/runbooks.md");
         String runbook = page.substring(page.indexOf("## Moving a tenant"), page.indexOf("## Changing the prefix"));
         Map<String, String> settings = new HashMap<>(Map.of(
                 "idempotent.store",
@@ -140,7 +140,7 @@ class TenantMoveTest {
             order = post(server, "north", "orders", "order-1");
         }
 
-        String security = Page.source("docs/security.md");
+        String security = Page.source("docs/operations/security.md");
         String secret = security.substring(security.indexOf("SELECT '0:'"))
                 .lines()
                 .findFirst()

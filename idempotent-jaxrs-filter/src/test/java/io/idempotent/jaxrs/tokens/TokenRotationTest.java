@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Rotates the signing keys as {@code docs/security.md} prescribes. One node places an order, and a node with other keys
+ * Rotates the signing keys as {@code docs/operations/security.md} prescribes. One node places an order, and a node with other keys
  * gets its retry. The nodes share only their database, and take turns because a process has one CDI container.
  */
 @Tag("slow")
@@ -119,7 +119,7 @@ class TokenRotationTest {
 
     /** Returns the keys of each deployment that replaces the generated secret. */
     private List<String> documentedSteps() throws Exception {
-        String section = Page.source("docs/security.md").replaceAll("(?s).*## Token signing keys(.*?)\n## .*", "$1");
+        String section = Page.source("docs/operations/security.md").replaceAll("(?s).*## Token signing keys(.*?)\n## .*", "$1");
         String generated = query(section.replaceAll("(?s).*```sql(.*?)```.*", "$1"));
         return STEP.matcher(section)
                 .results()

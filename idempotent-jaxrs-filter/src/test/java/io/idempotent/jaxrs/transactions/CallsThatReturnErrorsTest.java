@@ -77,7 +77,7 @@ public class CallsThatReturnErrorsTest {
                 .statusCode();
     }
 
-    /** docs/transactions.md: the console lists the record as failed. */
+    /** docs/reference/transactions.md: the console lists the record as failed. */
     @Test
     void checkedExceptionThatCommits_isListedAsFailed() throws Exception {
         assertThat(deliver("throws", "S-19")).isEqualTo(404);

@@ -69,7 +69,7 @@ public class CommitTableTest {
     @EnumSource(KeyType.class)
     void cellsAreTrue_andTheFirstRollbackIsLogged(KeyType type) throws Exception {
         List<List<String>> table =
-                Files.readAllLines(Paths.get(System.getProperty("basedir", "."), "../docs/guide/failures.md")).stream()
+                Files.readAllLines(Paths.get(System.getProperty("basedir", "."), "../docs/start/failures.md")).stream()
                         .dropWhile(line -> !line.startsWith("| the method |"))
                         .takeWhile(line -> line.startsWith("|"))
                         .map(line -> List.of(line.split(" *\\| *")))

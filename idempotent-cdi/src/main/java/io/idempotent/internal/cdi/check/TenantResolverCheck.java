@@ -59,7 +59,7 @@ public final class TenantResolverCheck {
                         "a persistence unit is multi-tenant (" + sign
                                 + "), but the application has no bean of this type."
                                 + " All tenants share their keys: if two use the same key, the second one's call does not run,"
-                                + " and it gets the first one's result. Add a resolver from docs/multi-tenancy.md."
+                                + " and it gets the first one's result. Add a resolver from docs/operations/multi-tenancy.md."
                                 + " It changes all keys, so deploy it when no retry is pending. If keys are unique"
                                 + " across tenants, add *:262 to idempotent.suppress-checks"));
     }

@@ -118,7 +118,7 @@ public record Bootstrap(
                 .forEach(name -> Warnings.log(new Problem(
                         Message.UNKNOWN_SETTING,
                         name,
-                        "is not a setting of this version and has no effect; docs/settings.md lists all settings.")));
+                        "is not a setting of this version and has no effect; docs/reference/settings.md lists all settings.")));
         List<AutoCloseable> resources = new ArrayList<>();
         try {
             return started(application, entryPoints, SettingsReader.read(config), isNeeded, resources);

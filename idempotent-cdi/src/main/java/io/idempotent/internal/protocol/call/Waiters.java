@@ -64,7 +64,7 @@ public final class Waiters {
                         Message.TOO_MANY_WAITING,
                         "a call was rejected before its waitLimit, because " + most
                                 + " calls already wait on this node. Find out why the first calls are slow;"
-                                + " see docs/runbooks.md#an-unresponsive-database. If they are healthy, raise"
+                                + " see docs/operations/runbooks.md#an-unresponsive-database. If they are healthy, raise"
                                 + " idempotent.max-waiting-calls, but keep"
                                 + " it below the server's number of request threads");
             }

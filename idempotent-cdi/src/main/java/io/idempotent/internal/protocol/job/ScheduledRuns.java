@@ -90,7 +90,7 @@ final class ScheduledRuns implements JobRuns {
         String name = call.operation().name();
         String text = "period = \"schedule\" needs the next tick, but this call comes from no repeating EJB timer or"
                 + " Quarkus trigger. To run the job by hand, let the timer's method and the manual start both call"
-                + " another bean's method that is a lock; see docs/how-to/scheduled-jobs.md#start-a-job-by-hand."
+                + " another bean's method that is a lock; see docs/tasks/scheduled-jobs.md#start-a-job-by-hand."
                 + " Only for a single-action timer or in a test, set 'period' to a duration, which silently skips"
                 + " further calls within that time";
         call.operation().warnings().once(Message.NO_NEXT_TICK, text);

@@ -117,7 +117,7 @@ public record Operation(
     /** Logs once that a returned status has caused a rollback, which {@code @Transactional} alone would not do. */
     public void logRollbackForStatus() {
         warnings.noticeOnce("the method returned an error status, so its writes are rolled back. To commit them, set"
-                + " onErrorStatus = COMMIT (docs/guide/failures.md#do-my-writes-commit). This is logged once");
+                + " onErrorStatus = COMMIT (docs/start/failures.md#do-my-writes-commit). This is logged once");
     }
 
     /** Warns once that the method has returned a success whose writes are lost. The container logs nothing then. */
@@ -128,7 +128,7 @@ public record Operation(
                         + " exception of a transactional callee, which had marked the transaction for rollback. Rethrow"
                         + " that exception, or run the callee after the commit. Other causes are a timeout"
                         + " and setRollbackOnly(); for a dry run, call markNotDone() instead. A request without its"
-                        + " optional key still gets the success (docs/transactions.md#rollbacks-without-an-exception)."
+                        + " optional key still gets the success (docs/reference/transactions.md#rollbacks-without-an-exception)."
                         + " This is logged once");
     }
 }

@@ -231,7 +231,7 @@ public final class SqlDatabase implements Session.Runner {
                     Message.NO_SECOND_CONNECTION,
                     "idempotent.sql.max-nested",
                     "calls are rejected as unavailable, because too many wait for a second connection inside a transaction."
-                            + " Enlarge the pool, and then this setting (docs/tables.md#connection-pool-size)"));
+                            + " Enlarge the pool, and then this setting (docs/operations/tables.md#connection-pool-size)"));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

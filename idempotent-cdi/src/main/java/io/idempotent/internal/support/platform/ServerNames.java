@@ -30,7 +30,7 @@ public final class ServerNames {
                     + " name that one in idempotent.datasource, or make both XA. To name it for this operation alone,"
                     + " use @IdempotencyDatasource. Without XA, read the other one in a NOT_SUPPORTED method of another"
                     + " bean. An idempotent method whose caller uses another datasource needs REQUIRES_NEW; see"
-                    + " docs/how-to/several-datasources.md. Records stay in their old datasource, so change it when"
+                    + " docs/operations/several-datasources.md. Records stay in their old datasource, so change it when"
                     + " no retry is pending. The pools of Quarkus and WildFly report a broken connection in the same"
                     + " way: if retries succeed, let the pool validate connections on borrow";
 

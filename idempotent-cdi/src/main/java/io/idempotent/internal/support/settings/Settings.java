@@ -11,7 +11,7 @@ import io.idempotent.spi.HttpSettings;
 
 /**
  * The library's settings, read once at startup. Their names, defaults, units and consequences are in
- * {@code docs/settings.md}, which a test compares with {@link SettingsReader}.
+ * {@code docs/reference/settings.md}, which a test compares with {@link SettingsReader}.
  *
  * @param store the value of {@code idempotent.store}
  * @param datasource the name of the datasource for the records; empty if there is no database

@@ -16,7 +16,7 @@ for _, step in ipairs(steps) do
   if type(reply) == 'table' and reply.err then
     -- Not every version of Redis names the command that it has denied.
     if string.find(reply.err, 'permission') or string.find(reply.err, 'can.t run') then
-      return redis.error_reply('ERR the Redis user may not run ' .. step[1] .. '; grant the ACL of docs/redis.md#redis-acl')
+      return redis.error_reply('ERR the Redis user may not run ' .. step[1] .. '; grant the ACL of docs/operations/redis.md#redis-acl')
     end
     return reply
   end

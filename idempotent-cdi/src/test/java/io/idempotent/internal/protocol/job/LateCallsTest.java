@@ -75,7 +75,7 @@ class LateCallsTest {
         assertThat(runs).containsExactly(0, 1, 2, 3, 4);
     }
 
-    /** The timeline of a paused node in {@code docs/jobs.md}. */
+    /** The timeline of a paused node in {@code docs/special-cases/jobs.md}. */
     @Test
     void pausedNode_warnsOfTheOlderTick_andRunsTheNextOne() throws Exception {
         gap = 60;

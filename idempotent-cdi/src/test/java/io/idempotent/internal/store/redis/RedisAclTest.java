@@ -35,7 +35,7 @@ class RedisAclTest {
 
     /** A client whose user has the ACL of the manual, and then these rules. */
     private static RedisBackend client(String... rules) throws IOException {
-        String documented = Files.readAllLines(Path.of("../docs/redis.md")).stream()
+        String documented = Files.readAllLines(Path.of("../docs/operations/redis.md")).stream()
                 .filter(line -> line.startsWith("ACL SETUSER idempotent "))
                 .findFirst()
                 .orElseThrow();
@@ -78,7 +78,7 @@ class RedisAclTest {
         try (RedisBackend backend = client("-" + command)) {
             assertThatIllegalStateException()
                     .isThrownBy(backend.probe()::ask)
-                    .withMessageContaining("may not run " + command + "; grant the ACL of docs/redis.md#redis-acl");
+                    .withMessageContaining("may not run " + command + "; grant the ACL of docs/operations/redis.md#redis-acl");
         }
     }
 

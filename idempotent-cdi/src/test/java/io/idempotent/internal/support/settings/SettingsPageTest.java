@@ -45,8 +45,8 @@ class SettingsPageTest {
 
     @BeforeAll
     static void read() throws IOException {
-        List<String> lines = new ArrayList<>(Files.readAllLines(Path.of("..", "docs", "settings.md")));
-        lines.addAll(Files.readAllLines(Path.of("..", "docs", "compatibility.md")));
+        List<String> lines = new ArrayList<>(Files.readAllLines(Path.of("..", "docs", "reference/settings.md")));
+        lines.addAll(Files.readAllLines(Path.of("..", "docs", "reference/compatibility.md")));
         String level = "";
         for (String line : lines) {
             if (line.equals("## Deprecated settings")) {

@@ -41,7 +41,7 @@ record QuarkusInternals(Field filter, Field writer, Field done, Method workers) 
         } catch (ReflectiveOperationException | LinkageError changed) {
             throw new DeploymentException(
                     Message.UNSUPPORTED_QUARKUS_REST.id()
-                            + " this version of Quarkus REST is not supported; use one that docs/servers.md lists",
+                            + " this version of Quarkus REST is not supported; use one that docs/operations/servers.md lists",
                     changed);
         }
     }

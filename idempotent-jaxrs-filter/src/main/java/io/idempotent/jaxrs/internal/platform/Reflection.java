@@ -71,6 +71,6 @@ public final class Reflection {
 
     static IllegalStateException unsupported(ReflectiveOperationException cause) {
         return new IllegalStateException(
-                "This version of the JAX-RS runtime is not supported; see docs/servers.md", cause);
+                "This version of the JAX-RS runtime is not supported; see docs/operations/servers.md", cause);
     }
 }

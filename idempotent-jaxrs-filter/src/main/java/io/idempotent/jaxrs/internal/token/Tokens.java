@@ -135,7 +135,7 @@ public class Tokens {
         if (claims.expiry() > clock.instant().getEpochSecond()) {
             String text = "a token has a key id that this node does not know. Its client gets 410, and may repeat its"
                     + " request with a new token. Unless the token is forged, add its key to"
-                    + " idempotent.http.token.keys on all nodes; see docs/security.md#token-signing-keys";
+                    + " idempotent.http.token.keys on all nodes; see docs/operations/security.md#token-signing-keys";
             sources().bridge().warnEveryMinute(Message.TOKEN_KEY_UNKNOWN, operation, text);
         }
     }

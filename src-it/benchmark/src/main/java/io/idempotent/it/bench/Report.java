@@ -62,7 +62,7 @@ final class Report {
 
     /** Replaces the figures of each complete part in the manual, where they stand between two comments. */
     void publish(Path docs, String about) throws IOException {
-        Path page = docs.resolve("performance.md");
+        Path page = docs.resolve("operations/performance.md");
         String text = replace(Files.readString(page), "machine", "\n" + about + "\n");
         for (Map.Entry<String, String> part : publishedByPart.entrySet()) {
             text = replace(text, part.getKey(), part.getValue());

@@ -57,7 +57,7 @@ final class ServerPart implements Part {
     }
 
     private static List<String> poolOfTheGuide(PostgresUnderTest postgres, String database) throws IOException {
-        return Page.source("docs/guide/redis.md")
+        return Page.source("docs/operations/adding-redis.md")
                 .lines()
                 .filter(line -> line.startsWith("create-jdbc-connection-pool ") || line.startsWith("set resources."))
                 .map(line -> line.replaceFirst(

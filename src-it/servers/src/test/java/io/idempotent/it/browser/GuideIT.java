@@ -50,7 +50,7 @@ class GuideIT extends WithBrowser {
 
     @Test
     void firstMethod_startsWithoutAWarning_andReplaysAfterARestart() throws Exception {
-        Page first = Page.of("guide/first-method.md");
+        Page first = Page.of("start/first-method.md");
         Path war = war(Libraries.own(), UnaryOperator.identity(), first);
         Files.writeString(project.resolve("h2.txt"), first.blocks("text").get(0));
 
@@ -69,8 +69,8 @@ class GuideIT extends WithBrowser {
 
     @Test
     void formWithAToken_placesEachOrderOnce_withRedisAndAfterItsLoss() throws Exception {
-        Page tokens = Page.of("guide/tokens.md");
-        Page addingRedis = Page.of("guide/redis.md");
+        Page tokens = Page.of("tasks/browser.md");
+        Page addingRedis = Page.of("operations/adding-redis.md");
         int postgresPort = createDatabase(addingRedis);
         try (RedisProcess redis = RedisProcess.started();
                 PayaraMicro server = PayaraMicro.start(
@@ -78,7 +78,7 @@ class GuideIT extends WithBrowser {
                         war(
                                 Libraries.ownAndRedisson(),
                                 settings -> settings.replace("6379", String.valueOf(redis.port())),
-                                Page.of("guide/first-method.md"),
+                                Page.of("start/first-method.md"),
                                 tokens,
                                 addingRedis),
                         project,

@@ -73,7 +73,7 @@ class FormsIT {
 
     @Test
     void recipe_listsExactlyTheExemptions() throws IOException {
-        assertThat(Page.source("docs/how-to/form.md")
+        assertThat(Page.source("docs/tasks/form.md")
                         .lines()
                         .dropWhile(line -> !line.startsWith("|"))
                         .takeWhile(line -> line.startsWith("|"))
@@ -100,7 +100,7 @@ class FormsIT {
         String script =
                 Files.readString(RunningShop.SOURCES.resolve("webapp/order.js")).replace("./", "./orders/");
 
-        assertThat(Page.of("guide/tokens.md").blocks("html"))
+        assertThat(Page.of("tasks/browser.md").blocks("html"))
                 .singleElement()
                 .asString()
                 .endsWith(page.replace("api/", "").replace(" src=\"order.js\">", ">\n" + script));

@@ -124,7 +124,7 @@ class JobOutagesIT {
 
     @Test
     void payaraWithTheManualsProperty_keepsTheTimerOfAFailingJob() throws Exception {
-        assertThat(BuildOutputs.program("../docs/how-to/scheduled-jobs.md"))
+        assertThat(BuildOutputs.program("../docs/tasks/scheduled-jobs.md"))
                 .content()
                 .contains(RESCHEDULE);
         deploy(new PayaraMicroServer("Payara failing job", "payara-micro", Jdk.from(17), RESCHEDULE), Map.of(), "one");

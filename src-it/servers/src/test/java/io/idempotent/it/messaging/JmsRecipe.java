@@ -122,7 +122,7 @@ public final class JmsRecipe {
     private static Deployment war(String url, Path folder) throws Exception {
         Page.compiled(
                 folder,
-                Page.of("how-to/message-consumer.md", "TransferListener"),
+                Page.of("tasks/message-consumer.md", "TransferListener"),
                 Page.ofSources("docs/examples/quarkus-kafka/src/main/java/transfers", "TransferDesk", "Transfer"),
                 Page.ofJava(LEDGER));
         ShopWar war = new ShopWar("transfers", "")

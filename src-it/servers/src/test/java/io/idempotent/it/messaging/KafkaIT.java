@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The Kafka consumer of the documentation, on Quarkus nodes that share a database, against a real broker. */
 @Tag("slow")
 class KafkaIT {
-    private static final String PAGE = "how-to/message-consumer.md";
+    private static final String PAGE = "tasks/message-consumer.md";
     private static final String CHANNEL = "mp.messaging.incoming.transfers.";
     private static final String TOPIC = "transfers";
     private static final String FAILED = "transfers-failed";

@@ -119,7 +119,7 @@ public final class WildFlyServer extends DroppingServer {
     /** Gives the queue of the manual's listener the attributes that its page names. */
     private static String documentedRedelivery() throws IOException {
         String attributes = Pattern.compile("[a-z-]+-delay=\"\\d+\"")
-                .matcher(Page.source("docs/how-to/message-consumer.md"))
+                .matcher(Page.source("docs/tasks/message-consumer.md"))
                 .results()
                 .map(MatchResult::group)
                 .collect(Collectors.joining(" "));

@@ -33,7 +33,7 @@ final class ChangedKeys {
                             "operation '" + name + "'",
                             "its key or its store has changed since the last startup, so retries of earlier calls can run again. If"
                                     + " retries are pending, restore the key's parts and their types, 'type', 'includePrincipal',"
-                                    + " 'durability', the datasource and the TenantResolver; docs/compatibility.md lists the safe changes"));
+                                    + " 'durability', the datasource and the TenantResolver; docs/reference/compatibility.md lists the safe changes"));
         }
     }
 

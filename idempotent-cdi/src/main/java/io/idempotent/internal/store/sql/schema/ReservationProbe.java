@@ -39,7 +39,7 @@ final class ReservationProbe {
             return Optional.of(
                     "The database does not report the row that an insert has written, so that first calls would"
                             + " be taken for duplicates. Remove the trigger or rule that redirects inserts, and use declarative"
-                            + " partitions instead (docs/scaling.md#partitions).");
+                            + " partitions instead (docs/special-cases/scaling.md#partitions).");
         }
         if (database.dialect().reserve(session, Probe.values(witness)) instanceof Insertion.Inserted) {
             return Optional.of("The database accepts the same key twice, so that duplicates would run. Give "
@@ -83,6 +83,6 @@ final class ReservationProbe {
     private static String lost(String how) {
         return "A duplicate key " + how
                 + ", so that a duplicate call would undo its caller's earlier work. Switch off the setting"
-                + " of the database, driver or proxy that ends a transaction at its first error, or use a database of docs/tables.md.";
+                + " of the database, driver or proxy that ends a transaction at its first error, or use a database of docs/operations/tables.md.";
     }
 }

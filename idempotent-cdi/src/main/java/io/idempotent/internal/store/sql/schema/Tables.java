@@ -152,8 +152,8 @@ final class Tables {
     String remedyIfUnreadable(String ifMissing) {
         return "The library looked in " + searchedSchema()
                 + ". If the tables are in another schema, set idempotent.sql.schema-name, or leave that unset"
-                + " and change the datasource's default schema (docs/tables.md#flyway-and-liquibase). If they"
-                + " are in this one, grant this user access to them and the schema (docs/tables.md#privileges)."
+                + " and change the datasource's default schema (docs/operations/tables.md#flyway-and-liquibase). If they"
+                + " are in this one, grant this user access to them and the schema (docs/operations/tables.md#privileges)."
                 + " If they do not exist, " + ifMissing;
     }
 
@@ -179,7 +179,7 @@ final class Tables {
                 && new Catalog(connection).hasNotNullColumn(catalog(), schema(), table)) {
             return List.of(table
                     + " is not read as a plain table: the catalog has its NOT NULL constraints, but a query does not."
-                    + " On Citus, leave it undistributed on the coordinator (docs/scaling.md#citus)");
+                    + " On Citus, leave it undistributed on the coordinator (docs/special-cases/scaling.md#citus)");
         }
         return expected.stream()
                 .flatMap(column ->

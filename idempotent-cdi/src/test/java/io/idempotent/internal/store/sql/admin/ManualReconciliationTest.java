@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Runs the statements that {@code docs/runbooks.md} gives to people. */
+/** Runs the statements that {@code docs/operations/runbooks.md} gives to people. */
 @OnDatabases
 class ManualReconciliationTest extends AbstractSqlTest {
     private static final String OPERATION = "by hand";
@@ -53,7 +53,7 @@ class ManualReconciliationTest extends AbstractSqlTest {
 
     private static List<String> statements() {
         try {
-            String page = Files.readString(Path.of(System.getProperty("basedir", "."), "../docs/runbooks.md"));
+            String page = Files.readString(Path.of(System.getProperty("basedir", "."), "../docs/operations/runbooks.md"));
             String section = page.substring(page.indexOf("## Settling by hand"), page.indexOf("## Run again"));
             return BLOCK.matcher(section)
                     .results()
