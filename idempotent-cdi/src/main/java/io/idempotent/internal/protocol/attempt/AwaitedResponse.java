@@ -4,9 +4,7 @@ package io.idempotent.internal.protocol.attempt;
 
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
@@ -33,15 +31,32 @@ final class AwaitedResponse {
     private final Hold hold;
     private final LongSupplier ticker;
     private final ReentrantLock writing = new ReentrantLock();
-    private final AtomicBoolean hasEnded = new AtomicBoolean();
+    private final AtomicReference<State> state = new AtomicReference<>(new State(new Awaited(), false));
     private final AtomicLong writtenAt;
     private final CompletableFuture<@Nullable Void> finished = new CompletableFuture<>();
 
-    /** The final outcome, if it could not be written because the store was unavailable. */
-    private final AtomicReference<@Nullable Bytes> unstored = new AtomicReference<>();
+    /** Describes how far the response has come. */
+    private sealed interface Phase {}
 
-    /** Whether {@link ResponseRenewals} calls {@link #renew}, which repeats a failed write. */
-    private final AtomicBoolean isRenewed = new AtomicBoolean();
+    /** The request is still producing its response. */
+    private record Awaited() implements Phase {}
+
+    /** The request has reported its response, or has ended without one. */
+    private record Ended() implements Phase {}
+
+    /** The request has ended, but the store was unavailable when its final outcome was to be written. */
+    private record Unstored(Bytes outcome) implements Phase {}
+
+    /**
+     * The whole state of the response. Its phase changes only while the lock is held.
+     *
+     * @param isRenewed whether {@link ResponseRenewals} calls {@link AwaitedResponse#renew}
+     */
+    private record State(Phase phase, boolean isRenewed) {
+        boolean retriesWrite() {
+            return isRenewed && phase instanceof Unstored;
+        }
+    }
 
     AwaitedResponse(Call call, Hold hold, LongSupplier ticker, long startedAt) {
         this.call = call;
@@ -51,12 +66,12 @@ final class AwaitedResponse {
     }
 
     void renewalsBegan() {
-        isRenewed.set(true);
+        state.updateAndGet(now -> new State(now.phase(), true));
     }
 
     /** Warns that the response is not stored, unless its write will be repeated. */
     void warnUnlessRetried() {
-        if (!isRenewed.get() || unstored.get() == null) {
+        if (!state.get().retriesWrite()) {
             call.operation()
                     .warnings()
                     .once(
@@ -83,7 +98,9 @@ final class AwaitedResponse {
     <T> T end(Supplier<T> storing) {
         writing.lock();
         try {
-            hasEnded.set(true);
+            if (!hasEnded()) {
+                enter(new Ended());
+            }
             return storing.get();
         } finally {
             writing.unlock();
@@ -92,25 +109,22 @@ final class AwaitedResponse {
 
     /** Returns whether the request has reported its response, or has ended without one. */
     boolean hasEnded() {
-        return hasEnded.get();
+        return !(phase() instanceof Awaited);
     }
 
     /** Returns whether the request has ended, and no write to its record is under way or waiting to be retried. */
     boolean isOver() {
-        return hasEnded.get() && !writing.isLocked() && unstored.get() == null;
+        // The phase is read again after the lock, because a write that has just released the lock may have failed.
+        return hasEnded() && !writing.isLocked() && phase() instanceof Ended;
     }
 
     /** Replaces the record's outcome with the final one. If the store is unavailable, {@link #renew} tries again. */
     Transition store(Bytes outcome) {
-        writing.lock();
-        try {
-            hasEnded.set(true);
+        return end(() -> {
             Transition reply = amend(outcome);
-            unstored.set(reply.isUnavailable() ? outcome : null);
+            enter(reply.isUnavailable() ? new Unstored(outcome) : new Ended());
             return reply;
-        } finally {
-            writing.unlock();
-        }
+        });
     }
 
     /**
@@ -133,9 +147,9 @@ final class AwaitedResponse {
             return;
         }
         try {
-            if (hasEnded.get()) {
-                Optional.ofNullable(unstored.get()).ifPresent(this::store);
-            } else {
+            if (phase() instanceof Unstored unstored) {
+                store(unstored.outcome());
+            } else if (!hasEnded()) {
                 amend(call.amended(
                         awaited,
                         plain -> OutcomeWithResponse.renewed(
@@ -152,15 +166,23 @@ final class AwaitedResponse {
     void giveUp(Bytes awaited) {
         writing.lock();
         try {
-            isRenewed.set(false);
-            if (!hasEnded.get()) {
+            state.updateAndGet(now -> new State(now.phase(), false));
+            if (!hasEnded()) {
                 store(call.amended(awaited, OutcomeWithResponse::unsent));
-            } else if (unstored.get() != null) {
+            } else if (phase() instanceof Unstored) {
                 warnUnlessRetried();
             }
         } finally {
             writing.unlock();
         }
+    }
+
+    private Phase phase() {
+        return state.get().phase();
+    }
+
+    private void enter(Phase next) {
+        state.updateAndGet(now -> new State(next, now.isRenewed()));
     }
 
     private Transition amend(Bytes outcome) {

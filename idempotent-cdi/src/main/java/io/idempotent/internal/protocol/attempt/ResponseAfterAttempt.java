@@ -5,12 +5,8 @@ package io.idempotent.internal.protocol.attempt;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.idempotent.internal.protocol.state.AttemptState;
-import io.idempotent.internal.protocol.state.CallState;
-import io.idempotent.internal.protocol.state.Transaction;
-import io.idempotent.internal.protocol.state.TransactionState;
+import io.idempotent.internal.protocol.state.CompletionPolicy;
 import io.idempotent.internal.support.platform.CallersLoop;
-import io.idempotent.internal.value.outcome.OutcomeKind;
 import io.idempotent.internal.value.outcome.OutcomeWithResponse;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
@@ -78,23 +74,10 @@ public final class ResponseAfterAttempt implements PendingAnswer {
         if (latest.equals(before)) {
             return true;
         }
-        // The response cannot be added while the method's transaction is open, because that transaction locks the
-        // record.
-        return !(attempt.state().transaction() instanceof TransactionState.Active)
-                && (!describes(before) || attempt.awaitedResponse().store(latest) == Transition.APPLIED);
-    }
-
-    /**
-     * Returns whether the HTTP response reflects the stored outcome of the call. It does not if, for example, the
-     * commit failed and the response shows that error.
-     */
-    private boolean describes(Bytes stored) {
-        AttemptState state = attempt.state();
-        if (state.call() instanceof CallState.Threw) {
-            return OutcomeWithResponse.isStoredIn(stored) && OutcomeKind.isFailure(stored);
-        }
-        return state.call() instanceof CallState.Returned
-                && (state.transaction() instanceof TransactionState.None
-                        || state.transaction().endedAs(Transaction.End.COMMITTED));
+        return switch (CompletionPolicy.atResponse(attempt.state(), OutcomeWithResponse.isStoredIn(before))) {
+            case STORE -> attempt.awaitedResponse().store(latest) == Transition.APPLIED;
+            case IGNORE -> true;
+            case REPORT_LOST -> false;
+        };
     }
 }

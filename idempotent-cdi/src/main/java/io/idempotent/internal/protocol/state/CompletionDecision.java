@@ -85,6 +85,18 @@ public record CompletionDecision(Action action, CallerResult caller, Optional<Ou
         VETO
     }
 
+    /** What becomes of an HTTP response that is sent after the attempt has stored its outcome. */
+    public enum ResponseStep {
+        /** Add the response to the key's record. */
+        STORE,
+
+        /** Leave the record as it is, because the response shows something else, such as a failed commit. */
+        IGNORE,
+
+        /** Report the response as not stored, because the method's transaction is still open and locks the record. */
+        REPORT_LOST
+    }
+
     /**
      * What the library does when the method has ended and its transaction is still open. That moment is called the
      * commit point.

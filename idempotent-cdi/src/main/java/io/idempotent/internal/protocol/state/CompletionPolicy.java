@@ -12,6 +12,7 @@ import io.idempotent.internal.protocol.state.CallState.FailureType;
 import io.idempotent.internal.protocol.state.CompletionDecision.Action;
 import io.idempotent.internal.protocol.state.CompletionDecision.CallerResult;
 import io.idempotent.internal.protocol.state.CompletionDecision.CommitStep;
+import io.idempotent.internal.protocol.state.CompletionDecision.ResponseStep;
 import io.idempotent.internal.protocol.state.ResultState.StoreEntry;
 import io.idempotent.internal.protocol.state.StoreState.Replied;
 import io.idempotent.internal.protocol.state.StoreState.Reply;
@@ -61,6 +62,25 @@ public record CompletionPolicy(
         Optional<Outcome> event =
                 action == Action.FINISH ? Optional.of(event(state, (Replied) state.store())) : Optional.empty();
         return new CompletionDecision(action, callerResult(state), event);
+    }
+
+    /**
+     * Decides what becomes of the HTTP response of an attempt that does not wait for that response.
+     *
+     * @param isExpected whether the stored outcome has a place for the response
+     */
+    public static ResponseStep atResponse(AttemptState state, boolean isExpected) {
+        TransactionState transaction = state.transaction();
+        if (transaction instanceof TransactionState.Active) {
+            return ResponseStep.REPORT_LOST;
+        }
+        if (state.call() instanceof CallState.Threw) {
+            // An exception that replayOn lists is stored even after a rollback, in a transaction of its own.
+            boolean isReplayed = state.result().latest().map(StoreEntry::outcome).equals(Optional.of(Outcome.REJECTED));
+            return isExpected && isReplayed ? ResponseStep.STORE : ResponseStep.IGNORE;
+        }
+        boolean hasEffect = transaction instanceof TransactionState.None || transaction.endedAs(End.COMMITTED);
+        return hasEffect && state.call() instanceof CallState.Returned ? ResponseStep.STORE : ResponseStep.IGNORE;
     }
 
     // The following methods make the decisions that are needed while the method's transaction is still open.

@@ -21,6 +21,7 @@ import io.idempotent.internal.protocol.state.CallState.FailureType;
 import io.idempotent.internal.protocol.state.CompletionDecision.Action;
 import io.idempotent.internal.protocol.state.CompletionDecision.CallerResult;
 import io.idempotent.internal.protocol.state.CompletionDecision.CommitStep;
+import io.idempotent.internal.protocol.state.CompletionDecision.ResponseStep;
 import io.idempotent.internal.protocol.state.StateSpace.Step;
 import io.idempotent.internal.protocol.state.Transaction.End;
 import io.idempotent.internal.protocol.state.TransactionState.Scope;
@@ -47,12 +48,15 @@ class CompletionPolicyTest {
     void everyReachableState_keepsThePromises() {
         Set<Action> actions = EnumSet.noneOf(Action.class);
         Set<CallerResult> results = EnumSet.noneOf(CallerResult.class);
+        Set<ResponseStep> responses = EnumSet.noneOf(ResponseStep.class);
         for (Recovery recovery : Recovery.values()) {
             for (boolean recordsInTransaction : new boolean[] {true, false}) {
                 Consumer<Step> check = step -> {
                     actions.add(step.decision().action());
                     results.add(step.decision().caller());
+                    responses.add(CompletionPolicy.atResponse(step.state(), true));
                     noSuccessWithoutCommit(step);
+                    noResponseWithoutCommit(step);
                     noReleaseWhileTheMethodMayRun(step);
                     noReleaseAfterACommit(step, recordsInTransaction);
                     notDoneIsNeverStoredOrAcknowledged(step);
@@ -79,6 +83,7 @@ class CompletionPolicyTest {
 
         assertThat(actions).containsExactly(Action.values());
         assertThat(results).containsExactly(CallerResult.values());
+        assertThat(responses).containsExactly(ResponseStep.values());
     }
 
     private static void noSuccessWithoutCommit(Step step) {
@@ -100,6 +105,23 @@ class CompletionPolicyTest {
             boolean isReplayed = (state.call() instanceof CallState.Threw threw && threw.type() == FailureType.REPLAYED)
                     || state.response().response().is(Kind.LISTED);
             require(isReplayed, "a call that rolled back is stored", step);
+        }
+    }
+
+    /** Only the response to an exception that {@code replayOn} lists needs no commit of the method's transaction. */
+    private static void noResponseWithoutCommit(Step step) {
+        AttemptState state = step.state();
+        boolean hasEffect = state.transaction() instanceof TransactionState.None || step.isCommitted();
+        boolean isResult = hasEffect && state.call() instanceof CallState.Returned;
+        boolean isReplayedException = state.call() instanceof CallState.Threw
+                && state.result().latest().stream().anyMatch(entry -> entry.outcome() == Outcome.REJECTED);
+        for (boolean isExpected : new boolean[] {true, false}) {
+            if (CompletionPolicy.atResponse(state, isExpected) == ResponseStep.STORE) {
+                require(!(state.transaction() instanceof TransactionState.Active), "the record is locked", step);
+                require(isResult || (isExpected && isReplayedException), "a response is stored without a commit", step);
+            } else {
+                require(!isResult || !state.transaction().endedAs(End.COMMITTED), "a response is dropped", step);
+            }
         }
     }
 
