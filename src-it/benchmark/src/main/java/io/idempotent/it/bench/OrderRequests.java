@@ -10,9 +10,10 @@ import java.util.Map;
 
 /** The requests that the part {@code server} compares. */
 record OrderRequests(URI server, LedgerCounters counters) {
-    // The context roots of the WAR without Redisson, and of the WAR with it.
+    // The context roots of the WAR without Redisson, of the WAR with it, and of the WAR with a distant database.
     static final String SQL = "sql";
     static final String REDIS = "redis";
+    static final String DISTANT = "distant";
 
     private static final byte[] SMALL_ORDER = OrderBodies.withLines(0);
 
@@ -28,6 +29,14 @@ record OrderRequests(URI server, LedgerCounters counters) {
         byte[] order = OrderBodies.withLines(lines);
         String title = "An order of " + lines + " lines, with " + Series.number(order.length) + " bytes each way";
         return new HttpTable(title, new HttpRivals(ofEverySize(order)));
+    }
+
+    DistantTable distant() {
+        return new DistantTable(new HttpRivals(List.of(
+                withKey(HttpTable.PLAIN, endpoint(DISTANT, "plain", SMALL_ORDER)),
+                withKey(HttpTable.INBOX, endpoint(DISTANT, "inbox", SMALL_ORDER)),
+                withKey("header key", endpoint(DISTANT, "header", SMALL_ORDER)),
+                withKey("key expression", endpoint(DISTANT, "expression", SMALL_ORDER)))));
     }
 
     /** The library's own tests show that it replays. This shows that the rival does. */

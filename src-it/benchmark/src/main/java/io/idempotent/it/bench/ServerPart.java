@@ -3,10 +3,12 @@
 package io.idempotent.it.bench;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -25,6 +27,9 @@ import org.postgresql.ds.PGSimpleDataSource;
  */
 final class ServerPart implements Part {
     private static final Duration WARM_UP = Duration.ofSeconds(200);
+    private static final Duration DISTANT_WARM_UP = Duration.ofSeconds(90);
+    private static final String LOCAL_DATASOURCE = "java:comp/DefaultDataSource";
+    private static final String DISTANT_DATASOURCE = "jdbc/distant";
 
     /** The share of updates that may come from elsewhere, for example from the lease renewal of a slow request. */
     private static final double STRAY_UPDATES = 0.005;
@@ -33,43 +38,63 @@ final class ServerPart implements Part {
     public void run(Setting setting) throws Exception {
         Path directory = Files.createDirectories(setting.directory().resolve("server-" + System.nanoTime()));
         try (PostgresUnderTest postgres = new PostgresUnderTest();
-                RedisUnderTest redis = RedisUnderTest.start()) {
+                RedisUnderTest redis = RedisUnderTest.start();
+                LatencyProxy network = LatencyProxy.to(
+                        URI.create("tcp://127.0.0.1:" + postgres.port()), DistantTable.ROUND_TRIP.dividedBy(2))) {
             String database = postgres.createDatabase();
-            HttpRivals rivals;
-            try (PayaraMicro server = start(directory, poolOfTheGuide(postgres, database), redis);
+            List<HttpRival> measured = new ArrayList<>();
+            try (PayaraMicro server = start(directory, pools(postgres.port(), network.port(), database), redis);
                     LedgerCounters counters = new LedgerCounters(postgres, database)) {
                 OrderRequests requests = new OrderRequests(server.address(), counters);
                 requests.checkThatInboxReplays();
                 List<HttpTable> tables = List.of(requests.small(), requests.large(Selection.lines()));
-                rivals = new HttpRivals(tables.stream()
+                HttpRivals rivals = new HttpRivals(tables.stream()
                         .flatMap(table -> table.rivals().all().stream())
                         .toList());
                 rivals.warmUp(HttpTable.CALLERS, setting.length().inProportion(WARM_UP), postgres, List.of(database));
                 for (HttpTable table : tables) {
                     table.measure(setting);
                 }
+                measured.addAll(rivals.all());
+
+                DistantTable distant = requests.distant();
+                Duration warmUp = setting.length().inProportion(DISTANT_WARM_UP);
+                distant.rivals().warmUp(HttpTable.CALLERS, warmUp, postgres, List.of(database));
+                postgres.delayFlushes(DistantTable.FLUSH);
+                distant.measure(setting);
+                measured.addAll(distant.rivals().all());
             }
-            checkUpdates(rivals, postgres, database);
+            checkUpdates(new HttpRivals(measured), postgres, database);
             if (redis.size() == 0) {
                 throw new IllegalStateException("No WAR has used Redis");
             }
         }
     }
 
-    private static List<String> poolOfTheGuide(PostgresUnderTest postgres, String database) throws IOException {
+    /** Returns the commands that create two equal pools for one database, of which the second goes through the proxy. */
+    private static List<String> pools(int localPort, int distantPort, String database) throws IOException {
+        List<String> commands = new ArrayList<>(poolOfTheGuide(localPort, database));
+        commands.add(poolOfTheGuide(distantPort, database).get(0).replaceFirst("\\S+$", "distant"));
+        commands.add("create-jdbc-resource --connectionpoolid distant " + DISTANT_DATASOURCE);
+        return commands;
+    }
+
+    private static List<String> poolOfTheGuide(int port, String database) throws IOException {
         return Page.source("docs/operations/adding-redis.md")
                 .lines()
                 .filter(line -> line.startsWith("create-jdbc-connection-pool ") || line.startsWith("set resources."))
                 .map(line -> line.replaceFirst(
                         "portNumber=.*:password",
-                        "portNumber=%d:databaseName=%s:user=postgres:password".formatted(postgres.port(), database)))
+                        "portNumber=%d:databaseName=%s:user=postgres:password".formatted(port, database)))
                 .toList();
     }
 
-    /** Deploys the application twice, without and with Redisson. */
+    /** Deploys the application three times: without Redisson, with it, and with the distant database. */
     private static PayaraMicro start(Path directory, List<String> pool, RedisUnderTest redis) throws IOException {
-        WebArchive withoutRedis = pack(Libraries.own(), "");
-        WebArchive withRedis = pack(Libraries.ownAndRedisson(), "idempotent.redis.address=" + redis.address());
+        WebArchive withoutRedis = pack(Libraries.own(), LOCAL_DATASOURCE, "");
+        WebArchive distant = pack(Libraries.own(), DISTANT_DATASOURCE, "");
+        WebArchive withRedis =
+                pack(Libraries.ownAndRedisson(), LOCAL_DATASOURCE, "idempotent.redis.address=" + redis.address());
         List<String> switches = List.of(
                 "--addlibs",
                 Jars.jarOf(PGSimpleDataSource.class).toString(),
@@ -79,18 +104,22 @@ final class ServerPart implements Part {
                 TestArchives.write(withoutRedis, directory.resolve(OrderRequests.SQL + ".war"))
                         .toString(),
                 "--deploy",
+                TestArchives.write(distant, directory.resolve(OrderRequests.DISTANT + ".war"))
+                        .toString(),
+                "--deploy",
                 TestArchives.write(withRedis, directory.resolve(OrderRequests.REDIS + ".war"))
                         .toString());
         PayaraMicro server =
                 PayaraMicro.startForBenchmark(directory, switches, OrderRequests.SQL + "/api/orders", Map.of());
         server.await(OrderRequests.REDIS + "/api/orders");
+        server.await(OrderRequests.DISTANT + "/api/orders");
         return server;
     }
 
-    private static WebArchive pack(Libraries libraries, String setting) {
+    private static WebArchive pack(Libraries libraries, String datasource, String setting) {
         return TestArchives.war(
                         libraries,
-                        "idempotent.datasource=java:comp/DefaultDataSource",
+                        "idempotent.datasource=" + datasource,
                         "idempotent.http.allow-anonymous=true",
                         "idempotent.http.token.per-minute=1000000",
                         // The default is too small for an order of thousands of lines.
