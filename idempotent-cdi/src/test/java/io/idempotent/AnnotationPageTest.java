@@ -16,7 +16,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** The annotation's page has a row for each member, with its default, and no other rows. */
 class AnnotationPageTest {
-    private static final Path PAGE = Path.of(System.getProperty("basedir", "."), "..", "docs", "reference/annotation.md");
+    private static final Path PAGE =
+            Path.of(System.getProperty("basedir", "."), "..", "docs", "reference/annotation.md");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(\\w+)` \\| `(.*?)` \\| \\S");
 
     @Test

@@ -14,6 +14,16 @@ import io.idempotent.spi.PendingAnswer;
 public interface ForwardingFormat extends AnswerFormat {
     AnswerFormat format();
 
+    /**
+     * Returns the response that the method's transaction stores together with the result, or empty if there is none.
+     * Duplicates do not wait for the sent response of such a result.
+     *
+     * @param room the largest size of the response, in bytes
+     */
+    default Optional<Bytes> responseAtCommit(Object result, int room) {
+        return Optional.empty();
+    }
+
     @Override
     default boolean covers(Type declared) {
         return format().covers(declared);

@@ -73,7 +73,7 @@ class ExactReplayTest implements HiddenFieldCases.Client {
     /** The statement that stores the sent response is counted. Without it, a request takes three statements. */
     @ParameterizedTest
     @CsvSource({
-        "entity, 0, 1",
+        "entity, 0, 0",
         "map, 0, 0",
         "response, 0, 0",
         "stream, 1, 1",
@@ -83,7 +83,9 @@ class ExactReplayTest implements HiddenFieldCases.Client {
         "cors, 1, 1",
         "corsStatus, 1, 1",
         "corsMap, 1, 1",
-        "roles, 0, 1",
+        "roles, 0, 0",
+        "rolesBehindDeclaredCors, 0, 0",
+        "rolesBehindCors, 1, 1",
         "declaredCors, 0, 0",
         "allDeclared, 0, 0"
     })

@@ -119,7 +119,8 @@ class TokenRotationTest {
 
     /** Returns the keys of each deployment that replaces the generated secret. */
     private List<String> documentedSteps() throws Exception {
-        String section = Page.source("docs/operations/security.md").replaceAll("(?s).*## Token signing keys(.*?)\n## .*", "$1");
+        String section =
+                Page.source("docs/operations/security.md").replaceAll("(?s).*## Token signing keys(.*?)\n## .*", "$1");
         String generated = query(section.replaceAll("(?s).*```sql(.*?)```.*", "$1"));
         return STEP.matcher(section)
                 .results()

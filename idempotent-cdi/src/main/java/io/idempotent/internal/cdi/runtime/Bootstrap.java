@@ -115,10 +115,12 @@ public record Bootstrap(
         ByteOrderMarks.warnings(config).forEach(Warnings::log);
         UndefinedVariables.warnings(config).forEach(Warnings::log);
         SettingsReader.unknown(config)
-                .forEach(name -> Warnings.log(new Problem(
-                        Message.UNKNOWN_SETTING,
-                        name,
-                        "is not a setting of this version and has no effect; docs/reference/settings.md lists all settings.")));
+                .forEach(
+                        name -> Warnings.log(
+                                new Problem(
+                                        Message.UNKNOWN_SETTING,
+                                        name,
+                                        "is not a setting of this version and has no effect; docs/reference/settings.md lists all settings.")));
         List<AutoCloseable> resources = new ArrayList<>();
         try {
             return started(application, entryPoints, SettingsReader.read(config), isNeeded, resources);

@@ -52,7 +52,11 @@ public final class CallerNames {
 
     /** Returns whether the application or the container can identify the caller of a method without an HTTP request. */
     boolean hasSource() {
-        return resolver.isPresent() || server.has(Principal.class);
+        return hasResolver() || server.has(Principal.class);
+    }
+
+    public boolean hasResolver() {
+        return resolver.isPresent();
     }
 
     /**

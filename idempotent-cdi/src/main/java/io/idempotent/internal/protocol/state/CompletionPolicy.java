@@ -76,7 +76,8 @@ public record CompletionPolicy(
         }
         if (state.call() instanceof CallState.Threw) {
             // An exception that replayOn lists is stored even after a rollback, in a transaction of its own.
-            boolean isReplayed = state.result().latest().map(StoreEntry::outcome).equals(Optional.of(Outcome.REJECTED));
+            boolean isReplayed =
+                    state.result().latest().map(StoreEntry::outcome).equals(Optional.of(Outcome.REJECTED));
             return isExpected && isReplayed ? ResponseStep.STORE : ResponseStep.IGNORE;
         }
         boolean hasEffect = transaction instanceof TransactionState.None || transaction.endedAs(End.COMMITTED);

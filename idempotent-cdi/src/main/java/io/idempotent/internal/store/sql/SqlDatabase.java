@@ -227,11 +227,12 @@ public final class SqlDatabase implements Session.Runner {
             if (nested.tryAcquire(options.nestedWait().toNanos(), TimeUnit.NANOSECONDS)) {
                 return;
             }
-            failures.log(new Problem(
-                    Message.NO_SECOND_CONNECTION,
-                    "idempotent.sql.max-nested",
-                    "calls are rejected as unavailable, because too many wait for a second connection inside a transaction."
-                            + " Enlarge the pool, and then this setting (docs/operations/tables.md#connection-pool-size)"));
+            failures.log(
+                    new Problem(
+                            Message.NO_SECOND_CONNECTION,
+                            "idempotent.sql.max-nested",
+                            "calls are rejected as unavailable, because too many wait for a second connection inside a transaction."
+                                    + " Enlarge the pool, and then this setting (docs/operations/tables.md#connection-pool-size)"));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.IdempotencyException;
 import io.idempotent.ResultNotStorableException;
+import io.idempotent.internal.bridge.ForwardingFormat;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.types.UnusableValueException;
 import io.idempotent.internal.value.outcome.OutcomeWithResponse.Rule;
@@ -218,6 +219,15 @@ public final class OutcomeFormat {
         }
         boolean isAwaited = http.get().awaitsResponse(outcome);
         Bytes serialized = unfiltered.get();
+        if (outcome != null
+                && OutcomeKind.of(serialized) == OutcomeKind.RESULT
+                && http.get() instanceof ForwardingFormat format) {
+            // Both share one limit, so that the response cannot make the statement too large and roll the method back.
+            Optional<Bytes> response = format.responseAtCommit(outcome, maxResult - serialized.length());
+            if (response.isPresent()) {
+                return new OutcomeWithResponse(Rule.EXACT, 0, serialized, answered(response.get())).write();
+            }
+        }
         // Choose how duplicates wait for the first request's HTTP response. This must come after serializing the
         // result, which may reveal that the result cannot be stored. The response is then all that can be replayed, so
         // duplicates must wait for it.

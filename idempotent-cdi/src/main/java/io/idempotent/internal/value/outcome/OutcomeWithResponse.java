@@ -14,7 +14,7 @@ import io.idempotent.spi.Bytes;
  * The outcome of an HTTP request whose retry must get the response exactly as it was sent, after all response filters.
  * It is stored in two steps. The method's transaction stores the method's result or exception, and a later statement
  * adds the sent response. In between, the response is <em>awaited</em>, and duplicates treat the request as in
- * progress.
+ * progress. If the response can be serialized before the commit, the first step stores both, and nothing is awaited.
  *
  * <p>The bytes below are stored for {@link OutcomeKind#FILTERED}, {@link OutcomeKind#EXACT} and the two corresponding
  * kinds for exceptions:
@@ -102,10 +102,14 @@ public record OutcomeWithResponse(Rule rule, long awaitedAt, Bytes unfiltered, B
      * Returns the outcome to store if the HTTP request has ended without sending a response. With exact replay (any
      * rule but {@link Rule#TIMED}), the outcome is marked so that a retry never gets a response that is rebuilt from
      * the method's result. The reason is that a response filter may have thrown on purpose, to hide that result from
-     * the client.
+     * the client. An outcome that already has a response is returned unchanged.
      */
     public static Bytes unsent(Bytes envelope) {
-        return read(envelope).map(OutcomeWithResponse::unsent).orElse(envelope);
+        return withoutResponse(envelope).map(OutcomeWithResponse::unsent).orElse(envelope);
+    }
+
+    private static Optional<OutcomeWithResponse> withoutResponse(Bytes envelope) {
+        return read(envelope).filter(outcome -> outcome.response.length() == 0);
     }
 
     private Bytes unsent() {
@@ -120,7 +124,7 @@ public record OutcomeWithResponse(Rule rule, long awaitedAt, Bytes unfiltered, B
      * request's HTTP response is still alive, so duplicates keep waiting for that response.
      */
     public static Bytes renewed(Bytes envelope, Instant now) {
-        return read(envelope)
+        return withoutResponse(envelope)
                 .map(read ->
                         new OutcomeWithResponse(read.rule, now.toEpochMilli(), read.unfiltered, read.response).write())
                 .orElse(envelope);

@@ -78,7 +78,8 @@ class RedisAclTest {
         try (RedisBackend backend = client("-" + command)) {
             assertThatIllegalStateException()
                     .isThrownBy(backend.probe()::ask)
-                    .withMessageContaining("may not run " + command + "; grant the ACL of docs/operations/redis.md#redis-acl");
+                    .withMessageContaining(
+                            "may not run " + command + "; grant the ACL of docs/operations/redis.md#redis-acl");
         }
     }
 

@@ -34,8 +34,8 @@ import io.idempotent.spi.Bytes;
  *     {@link Rebuild#IF_ENTITY_IS_EQUAL}
  * @param entityType the digest of the entity's type name, by which {@link EntityRestorer} finds the class to
  *     deserialize {@code draft} into
- * @param sent the response that the first caller got; if it is empty, that caller's retries are served from
- *     {@code draft}
+ * @param sent the response that the first caller got, or a {@link ResultDraft}; if it is empty, that caller's retries
+ *     are served from {@code draft}
  * @param draft the method's response before any filter; empty if there is none, for example because the record has the
  *     method's result instead
  */

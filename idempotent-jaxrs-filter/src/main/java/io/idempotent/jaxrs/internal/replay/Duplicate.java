@@ -170,7 +170,7 @@ final class Duplicate {
     private Finding findIn(BoundResponse bound) {
         if (policy.isSameCaller(bound.caller(), facts.recipient(), () -> hidesMore(bound))) {
             return bound.sent().isPresent()
-                    ? new Finding(Found.RESPONSE, bound.sent())
+                    ? forFirstCaller(bound.sent().get())
                     : findIn(bound.draft().orElseThrow(this::gone));
         }
         if (policy.storesResults() && bound.entityDigest().equals(BoundResponse.NULL_RESULT)) {
@@ -187,6 +187,16 @@ final class Duplicate {
                 .filter(any -> !policy.storesResults())
                 .map(draft -> fromDraft(bound, draft))
                 .orElseGet(() -> new Finding(Found.NO_OUTCOME, Optional.empty(), bound.sent(), Optional.empty()));
+    }
+
+    private Finding forFirstCaller(StoredResponse response) {
+        Object result = outcome instanceof StoredOutcome.Result ? outcome.value() : null;
+        boolean isRebuilt = policy.storesResults()
+                && result != null
+                && ResultDraft.isReproducedBy(result, response, facts.renderer());
+        return isRebuilt
+                ? new Finding(Found.REPEATABLE_OUTCOME, Optional.empty())
+                : new Finding(Found.RESPONSE, Optional.of(response));
     }
 
     private boolean hidesMore(BoundResponse bound) {
@@ -268,7 +278,8 @@ final class Duplicate {
     /**
      * Replays the response that the first caller got, if the record holds both that response and the method's result.
      * The response filters get the result as their entity, because they may cast it to its class. After the filters
-     * have run, the stored response is sent in place of whatever they have produced.
+     * have run, the stored response is sent in place of whatever they have produced. A {@link ResultDraft} has not
+     * passed the filters yet, so their changes to it count.
      */
     private @Nullable Object inPlaceOfOutcome(StoredResponse sent) {
         Replay replay = replayOf(Optional.of(sent), null);

@@ -104,7 +104,11 @@ final class Replay implements ResponseHooks {
     void replace(ContainerResponseContext made, boolean keepsEntity) {
         made.setStatus(response.getStatus());
         if (!keepsEntity) {
-            made.setEntity(response.getEntity(), resource.annotations(), response.getMediaType());
+            // The runtime has built its response without this entity, and so has chosen no content type for it.
+            MediaType type = stored.flatMap(StoredResponse::type)
+                    .map(recorded -> MediaType.valueOf(recorded.text()))
+                    .orElseGet(response::getMediaType);
+            made.setEntity(response.getEntity(), resource.annotations(), type);
         }
         made.getHeaders().putAll(response.getHeaders());
     }
@@ -267,6 +271,9 @@ final class Replay implements ResponseHooks {
             response.getHeaders().remove(HttpHeaders.CONTENT_LENGTH);
             direct.ifPresent(DirectWriters::skipInterceptors);
         }
+        // The edits come first, so that a header that the next step removes does not seem to be removed by a filter.
+        stored.flatMap(recorded -> recorded.note(StoredResponse.EDITED_HEADERS))
+                .ifPresent(before -> acceptEdits(response.getHeaders(), before));
         stored.flatMap(recorded -> recorded.note(StoredResponse.SENT_HEADERS))
                 .ifPresent(sent -> ResponseHeaders.retain(response.getHeaders(), sent));
         stored.ifPresent(recorded -> putBack(recorded, response));
@@ -279,7 +286,6 @@ final class Replay implements ResponseHooks {
             return;
         }
         filtered.setStatus(recorded.status());
-        recorded.note(StoredResponse.EDITED_HEADERS).ifPresent(before -> acceptEdits(filtered.getHeaders(), before));
         // Pass copies, because an interceptor that sets a header changes the list of its values in place.
         filtered.getHeaders().putAll(ResponseHeaders.copied(headers));
         if (recorded.entity() == StoredResponse.Entity.NONE) {
@@ -344,9 +350,13 @@ final class Replay implements ResponseHooks {
      * Returns whether a replay can send the stored bytes without serializing the entity again. That requires that the
      * filters were given the parsed JSON as the entity, and that no provider has changed it. If they were given an
      * object of the entity's original class, the result is always false, because a filter can modify that object in
-     * place or choose a JSON view for it.
+     * place or choose a JSON view for it. A {@link ResultDraft} is the exception, because it is stored only if no filter
+     * looks at the entity.
      */
     private boolean isUnchanged(StoredResponse recorded, Object entity) {
+        if (ResultDraft.isDraft(recorded)) {
+            return entity == unfiltered;
+        }
         return recorded.entity() == StoredResponse.Entity.OBJECT
                 && !isRestored
                 && entity == unfiltered

@@ -108,6 +108,7 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         /**
          * The method's transaction stores the method's result or exception, and the response that was sent is stored
          * after the commit. The result or exception is then used only for callers who may not get the sent response.
+         * A {@link ResultDraft} can save that second step.
          */
         OUTCOME_THEN_RESPONSE,
         /**
@@ -138,6 +139,9 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
          * it.
          */
         NEEDS_CLASS,
+
+        /** The draft is stored beside the method's result, as a {@link ResultDraft}. */
+        WITH_RESULT,
         /**
          * The method's transaction has stored no response, because the entity can only be serialized later, while the
          * response is sent.
@@ -328,7 +332,21 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
         };
     }
 
+    /**
+     * Returns whether the method's transaction stores a {@link ResultDraft} beside the result. It does if the entity's
+     * undeclared class is the only reason to store a response, and nothing seems able to change the body later.
+     */
+    boolean storesDraftWithResult(ResponseTraits traits) {
+        return storage(traits) == Storage.OUTCOME_THEN_RESPONSE
+                && traits.filtering() == Filtering.REPEATABLE
+                && traits.providers() != Code.UNDECLARED
+                && !traits.isBodySeen();
+    }
+
     Amendment amendment(ResponseTraits traits, Draft draft) {
+        if (draft == Draft.WITH_RESULT) {
+            return Amendment.IF_DIFFERENT;
+        }
         if (storage(traits) != Storage.OUTCOME) {
             return Amendment.ALWAYS;
         }

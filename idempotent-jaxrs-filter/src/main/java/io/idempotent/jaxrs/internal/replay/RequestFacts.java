@@ -28,6 +28,7 @@ final class RequestFacts {
     private final Optional<DirectWriters> direct;
     private final List<MediaType> acceptable;
     private final ResultRenderer renderer;
+    private final Optional<Recipient> resolvedBeforeMethod;
     private volatile @Nullable Recipient recipient;
 
     /**
@@ -58,15 +59,39 @@ final class RequestFacts {
         this.path = new ResponsePath(request, pipeline, endpoint, policy, renderer);
         if (policy.keys() != Keys.OF_CALLER && pipeline.resource().isAsynchronous() && direct.isEmpty()) {
             // Identify the caller now, because the thread that responds may have no security context.
-            this.recipient = Recipient.of(request, path.headers(), operation.name(), pipeline.bridge());
+            this.recipient = identify();
         } else if (policy.sharesKeys()
                 && policy.retries() != Retries.IDENTICAL
                 && pipeline.resource().isAsynchronous()) {
             // A user must never be taken for an anonymous caller, whose response other anonymous callers may get. This
             // thread can be an event loop that does not know the user yet, so an anonymous caller is looked up again.
-            Recipient early = Recipient.of(request, path.headers(), operation.name(), pipeline.bridge());
+            Recipient early = identify();
             this.recipient = early.isGuest() ? null : early;
         }
+        this.resolvedBeforeMethod = mustResolveBeforeMethod() ? Optional.of(identify()) : Optional.empty();
+    }
+
+    /**
+     * Returns whether {@link #recipientAtCommit} would otherwise run a {@code PrincipalResolver} in the method's
+     * transaction. A resolver that is an EJB, and throws for a guest, would roll that transaction back.
+     */
+    private boolean mustResolveBeforeMethod() {
+        Resource resource = pipeline.resource();
+        boolean mayStoreDraft = policy.isExact()
+                && policy.storesResults()
+                && !resource.method().getReturnType().isPrimitive();
+        return mayStoreDraft && !resource.isAsynchronous() && pipeline.bridge().hasPrincipalResolver();
+    }
+
+    private Recipient identify() {
+        return Recipient.of(request, path.headers(), operation.name(), pipeline.bridge());
+    }
+
+    /** Returns the caller at the end of the method, or empty if the thread that ends the method may not know the user. */
+    Optional<Recipient> recipientAtCommit() {
+        return pipeline.resource().isAsynchronous()
+                ? Optional.ofNullable(recipient)
+                : Optional.of(resolvedBeforeMethod.orElseGet(this::recipient));
     }
 
     private static Retries retries(Bridge bridge, KeyedOperation operation) {
@@ -79,7 +104,7 @@ final class RequestFacts {
     Recipient recipient() {
         Recipient known = recipient;
         if (known == null) {
-            known = Recipient.of(request, path.headers(), operation.name(), pipeline.bridge());
+            known = identify();
             recipient = known;
         }
         return known;

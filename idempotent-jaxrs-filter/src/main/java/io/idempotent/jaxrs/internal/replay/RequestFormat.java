@@ -31,6 +31,11 @@ record RequestFormat(FirstRequest first, ResultRenderer format, ResponsePath pat
     }
 
     @Override
+    public Optional<Bytes> responseAtCommit(Object result, int room) {
+        return first.responseAtCommit(result, room);
+    }
+
+    @Override
     public boolean restrictsOutcome() {
         return first.restrictsOutcome();
     }

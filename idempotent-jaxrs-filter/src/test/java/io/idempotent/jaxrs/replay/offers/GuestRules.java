@@ -84,6 +84,14 @@ interface GuestRules {
     }
 
     @Test
+    default void retry_getsTheHeaderThatAWriterHasSet() {
+        Offer offer = new Offer(NONE, RESPONSE)
+                .returning(() -> Response.ok(QUOTE, "text/csv").build());
+
+        assertThat(List.of(offer.to(GUEST), offer.to(GUEST))).containsOnly("200 x-columns=cost,price ,100");
+    }
+
+    @Test
     default void stranger_doesNotGetTheHeadersThatAFilterHidesFromThem() {
         Offer offer = new Offer(HEADERS, RESPONSE)
                 .returning(() -> Response.accepted()

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
@@ -50,6 +51,7 @@ final class Offer {
     private volatile Supplier<?> method = () -> QUOTE;
     private volatile Consumer<ContainerRequestContext> inMethod = request -> {};
     private volatile Runnable afterCommit = () -> {};
+    private volatile UnaryOperator<Object> outerInterceptor = UnaryOperator.identity();
     private volatile ContainerResponseFilter filter = (request, response) -> {};
     private volatile WriterInterceptor interceptor = WriterInterceptorContext::proceed;
     private volatile Optional<ContainerRequestContext> request = Optional.empty();
@@ -80,6 +82,7 @@ final class Offer {
         RESPONSE,
         RESULT,
         ESTIMATE,
+        PLAIN,
         ALLOWING_GUESTS
     }
 
@@ -103,6 +106,12 @@ final class Offer {
         afterCommit = () -> {
             throw failure;
         };
+        return this;
+    }
+
+    /** Changes the result of every request outside the transaction, as an interceptor of an EJB can. */
+    Offer changingItsResult(UnaryOperator<Object> change) {
+        outerInterceptor = change;
         return this;
     }
 
@@ -223,10 +232,11 @@ final class Offer {
                 : Response.ok(outcome).build();
     }
 
-    void committed() {
+    Object committed(Object result) {
         if (hasJustRun) {
             afterCommit.run();
         }
+        return outerInterceptor.apply(result);
     }
 
     /** Returns whether the method has run for the current request. */

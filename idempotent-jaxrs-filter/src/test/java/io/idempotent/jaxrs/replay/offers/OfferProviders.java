@@ -75,7 +75,7 @@ public final class OfferProviders {
         }
     }
 
-    /** Hides two headers from customers, appends to a third one, and echoes a fourth one. It never sees the body. */
+    /** Hides, extends and echoes headers, and changes the status on request. It never sees the body. */
     @WithHeaders
     public static class HeaderFilter implements ContainerResponseFilter {
         @Override
@@ -87,6 +87,9 @@ public final class OfferProviders {
             }
             if (headers.containsKey("X-Route")) {
                 headers.add("X-Route", "filter");
+            }
+            if (request.getHeaderString("X-Created") != null) {
+                response.setStatus(201);
             }
             if (request.getHeaderString("X-Echo") != null) {
                 headers.putSingle("X-Echo", request.getHeaderString("X-Echo"));

@@ -50,6 +50,13 @@ public final class OfferResources {
         public Quote result(@PathParam("id") String id) {
             return (Quote) Offer.current().run();
         }
+
+        @POST
+        @Path("PLAIN/{id}")
+        @Transactional
+        public Prices.Articles plain(@PathParam("id") String id) {
+            return (Prices.Articles) Offer.current().run();
+        }
     }
 
     /** Deploying a method takes time, so only some filters have these. */
@@ -191,8 +198,7 @@ public final class OfferResources {
         @AroundInvoke
         Object call(InvocationContext call) throws Exception {
             Object result = call.proceed();
-            Offer.current().committed();
-            return result;
+            return Offer.current().committed(result);
         }
     }
 }

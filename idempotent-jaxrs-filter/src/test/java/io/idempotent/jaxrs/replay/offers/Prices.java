@@ -4,6 +4,7 @@ package io.idempotent.jaxrs.replay.offers;
 
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -18,6 +19,18 @@ public final class Prices {
     public record Quote(@Nullable Integer cost, int price) {
         Quote withoutCost() {
             return new Quote(null, price);
+        }
+    }
+
+    /** It is not declared, and a deserialized copy can have its names in another order. */
+    public record Articles(Set<String> names) {
+        /** A retry cannot deserialize a record with this name, as if the class had changed in between. */
+        static final String OUTDATED = "outdated";
+
+        public Articles {
+            if (names.contains(OUTDATED) && !Offer.current().hasJustRun()) {
+                throw new IllegalStateException("The class has changed");
+            }
         }
     }
 

@@ -32,7 +32,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** The rules of a replay at the newest level of the defaults. They are grouped in interfaces, to share one server. */
 class ReplayRulesTest
-        implements RetryRules, OtherUserRules, GuestRules, JavaCallerRules, ResponsePathRules, ExchangeRules {
+        implements RetryRules,
+                OtherUserRules,
+                GuestRules,
+                JavaCallerRules,
+                PlainResultRules,
+                ResponsePathRules,
+                ExchangeRules {
     @BeforeAll
     static void start() throws Exception {
         OfferServer.start(DefaultsLevel.NEWEST);

@@ -93,7 +93,9 @@ public final class HiddenFieldCases {
     enum Moment {
         AFTER_RESPONSE,
         DURING_FILTERS,
-        AFTER_FILTER_THREW
+        AFTER_FILTER_THREW,
+        /** The method has committed, and no provider has run yet. A crash would leave the same record. */
+        AFTER_COMMIT
     }
 
     /** Says who sends the duplicate. The first request comes from the office. */
@@ -110,9 +112,19 @@ public final class HiddenFieldCases {
         }
 
         boolean isPossible() {
-            return (moment == Moment.AFTER_RESPONSE || hider.method.matches("provided|opaque|empty"))
+            boolean canBeStaged = switch (moment) {
+                case AFTER_RESPONSE -> true;
+                case DURING_FILTERS, AFTER_FILTER_THREW -> hider.method.matches("provided|opaque|empty");
+                case AFTER_COMMIT -> key != Key.HEADER && result.equals("entity");
+            };
+            return canBeStaged
                     && !(hider.isDeclared() && reason == Reason.METHOD)
                     && !(hider == Hider.MAPPER && key == Key.CLAIM);
+        }
+
+        /** Returns whether the commit stores all that a duplicate needs, because the response passes no provider. */
+        boolean isCompleteAtCommit() {
+            return hider == Hider.GETTER || hider == Hider.DECLARED_GETTER;
         }
 
         /** A key in a header belongs to its user. Without providers, its response is fixed for whoever has the key. */
@@ -190,12 +202,22 @@ public final class HiddenFieldCases {
     }
 
     private String first(Case one, String key, Map<Asker, CompletableFuture<String>> early) {
-        if (one.moment() != Moment.AFTER_RESPONSE) {
-            disturb(one.moment() == Moment.DURING_FILTERS ? "hold" : "fail", key);
+        if (one.moment() == Moment.AFTER_FILTER_THREW) {
+            disturb("fail", key);
         }
+        if (one.moment() == Moment.AFTER_RESPONSE || one.moment() == Moment.AFTER_FILTER_THREW) {
+            return send(one, Asker.SAME_CALLER, key).join();
+        }
+        String place = one.moment() == Moment.AFTER_COMMIT ? Hiders.CommitPause.PREFIX + key : key;
+        disturb("hold", place);
         CompletableFuture<String> first = send(one, Asker.SAME_CALLER, key);
-        if (one.moment() == Moment.DURING_FILTERS) {
-            disturb("await", key);
+        disturb("await", place);
+        if (one.isCompleteAtCommit()) {
+            for (Asker asker : one.askers()) {
+                early.put(asker, send(one, asker, key).thenApply(seen -> seen.replace(IN_PROGRESS, "a needless wait")));
+                early.get(asker).join();
+            }
+        } else {
             // Some servers have threads for only two waiting duplicates.
             Asker asker = one.askers().get(one.hider().ordinal() % one.askers().size());
             early.put(asker, send(one, asker, key));
@@ -204,8 +226,8 @@ public final class HiddenFieldCases {
                     .copy()
                     .completeOnTimeout("", 30, TimeUnit.MILLISECONDS)
                     .join();
-            disturb("release", key);
         }
+        disturb("release", place);
         return first.join();
     }
 

@@ -16,6 +16,11 @@ import java.util.logging.Logger;
 import java.util.zip.GZIPOutputStream;
 
 import jakarta.annotation.Priority;
+import jakarta.enterprise.inject.spi.CDI;
+import jakarta.interceptor.AroundInvoke;
+import jakarta.interceptor.Interceptor;
+import jakarta.interceptor.InterceptorBinding;
+import jakarta.interceptor.InvocationContext;
 import jakarta.ws.rs.NameBinding;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.Produces;
@@ -65,6 +70,28 @@ public final class Hiders {
     @NameBinding
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Declared {}
+
+    /** Binds {@link CommitPause}. */
+    @InterceptorBinding
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Pausable {}
+
+    /** Holds a request between its commit and its response. It is no provider, and so does not change what is stored. */
+    @Pausable
+    @Interceptor
+    @Priority(Interceptor.Priority.PLATFORM_BEFORE)
+    public static class CommitPause {
+        static final String PREFIX = "committed-";
+
+        @AroundInvoke
+        Object pause(InvocationContext call) throws Exception {
+            try {
+                return call.proceed();
+            } finally {
+                CDI.current().select(Disturbances.class).get().disturb(PREFIX + call.getParameters()[0]);
+            }
+        }
+    }
 
     /** Restricts the view of a caller from outside the office. It removes the header, as filters do with credentials. */
     @Provider

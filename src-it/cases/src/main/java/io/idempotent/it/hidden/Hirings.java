@@ -200,6 +200,7 @@ public abstract class Hirings {
     @ApplicationScoped
     @Transactional
     @Idempotent(key = "#{id}", replayOn = Declined.class)
+    @Hiders.Pausable
     public static class HiringsByArgument extends Hirings {}
 
     /** Claims its key in the method's transaction, and so cannot replay exceptions. See {@link HiddenFieldCases#CLAIM_SETTING}. */
@@ -207,5 +208,6 @@ public abstract class Hirings {
     @ApplicationScoped
     @Transactional
     @Idempotent(key = "#{id}")
+    @Hiders.Pausable
     public static class HiringsByClaim extends Hirings {}
 }

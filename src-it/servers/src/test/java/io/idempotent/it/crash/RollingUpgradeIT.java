@@ -236,6 +236,29 @@ class RollingUpgradeIT {
                 .isEmpty();
     }
 
+    /** The current node stores the response of a plain record with the method's commit, and release 1.5.0 afterwards. */
+    @Test
+    void recordsUnderAKeyExpression_areReplayedByRelease15_andTheReverse() throws Exception {
+        List<OrdinaryCases.Case> cases = OrdinaryCases.cases(1).stream()
+                .filter(one ->
+                        one.sharesKey() && one.user().isEmpty() && one.returns().equals("Wrapper"))
+                .toList();
+        WebArchive oldShop = Overlay.shopWithPurchases(Libraries.of(Release.named("1.5.0")));
+        WebArchive currentShop = Overlay.shopWithPurchases(Libraries.own());
+        OrdinaryCases old = shoppers.guestsOf(start("1.5.0", oldShop, DefaultsLevel.NEWEST));
+        OrdinaryCases current = shoppers.guestsOf(start("current", currentShop, DefaultsLevel.NEWEST));
+
+        assertThat(cases)
+                .isNotEmpty()
+                .map(old::first)
+                .flatMap(current::differences)
+                .isEmpty();
+        assertThat(cases).map(current::first).flatMap(old::differences).isEmpty();
+        assertThat(strings("SELECT operation FROM idempotency_reservation WHERE result LIKE '%Idempotent-Draft%'"))
+                .anyMatch(operation -> operation.contains("noneWrapper"))
+                .anyMatch(operation -> operation.contains("declaredCorsWrapper"));
+    }
+
     private void runOnceBehindAnOpaqueProvider(Node old, Node current) throws Exception {
         String ofOld = "old-" + old.name();
         String ofCurrent = "current-" + old.name();

@@ -53,7 +53,8 @@ class ManualReconciliationTest extends AbstractSqlTest {
 
     private static List<String> statements() {
         try {
-            String page = Files.readString(Path.of(System.getProperty("basedir", "."), "../docs/operations/runbooks.md"));
+            String page =
+                    Files.readString(Path.of(System.getProperty("basedir", "."), "../docs/operations/runbooks.md"));
             String section = page.substring(page.indexOf("## Settling by hand"), page.indexOf("## Run again"));
             return BLOCK.matcher(section)
                     .results()
