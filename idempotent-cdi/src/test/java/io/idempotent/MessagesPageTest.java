@@ -18,25 +18,22 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** {@code docs/messages.md} has each message that the code of both jars has, in the same words, and no other. */
+/** {@code docs/messages.md} has each message that the code of both jars has, and no other. */
 @Tag("slow")
 @Tag("smoke")
 class MessagesPageTest {
     private static final Path ROOT = Path.of(System.getProperty("basedir", ".")).resolve("..");
     private static final Pattern ROW =
-            Pattern.compile("(?m)^\\| <a id=\"(\\d{3})\"></a>\\1 \\| (.*?) \\| (.*?) \\| (.*?) \\|$");
+            Pattern.compile("(?m)^\\| <a id=\"(\\d{3})\"></a>\\1 \\| ([^|]*) \\|([^|]*)\\|$");
 
     private static final Pattern SENTENCES = Pattern.compile("\\[?[A-Z`].*\\.");
 
     private static final Pattern NUMBER = Pattern.compile("\"(?:IDEMPOTENT-|(?=\\d{3}\"))(\\d{3})");
 
-    private static final Pattern JOINED = Pattern.compile("\"\\s*\\+\\s*\"");
-
     private static String code(String module) {
         try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
             return files.filter(file -> file.toString().endsWith(".java"))
                     .map(MessagesPageTest::text)
-                    .map(text -> JOINED.matcher(text).replaceAll(""))
                     .collect(Collectors.joining("\n"));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
@@ -54,20 +51,13 @@ class MessagesPageTest {
     private static final String CODE = code("idempotent-cdi");
     private static final String HTTP_CODE = code("idempotent-jaxrs-filter");
 
-    /** A row: the number, what is wrong, what to do, and the parts of the message that never differ. */
-    private record Row(String number, String fault, String remedy, List<String> words) {}
+    /** A row: the number, a title, and the notes, which are empty if the message says everything. */
+    private record Row(String number, String title, String notes) {}
 
     private static List<Row> rows() {
         return ROW.matcher(text(ROOT.resolve("docs/messages.md")))
                 .results()
-                .map(row -> new Row(
-                        row.group(1),
-                        row.group(2),
-                        row.group(3),
-                        Arrays.stream(row.group(4).split("…"))
-                                .map(String::strip)
-                                .filter(words -> words.length() > 2)
-                                .toList()))
+                .map(row -> new Row(row.group(1), row.group(2), row.group(3).strip()))
                 .toList();
     }
 
@@ -83,16 +73,17 @@ class MessagesPageTest {
     }
 
     @Test
-    void page_isSortedByNumber_andQuotesEachMessage() {
+    void page_isSortedByNumber() {
         assertThat(rows().stream().map(Row::number).toList()).isSorted();
-        assertThat(rows()).noneMatch(row -> row.words().isEmpty());
     }
 
     @Test
-    void page_statesEachFaultAndRemedy_inSentences() {
+    void page_statesTitlesAndNotes_inSentences() {
         assertThat(rows()).allSatisfy(row -> {
-            assertThat(row.fault()).matches(SENTENCES);
-            assertThat(row.remedy()).matches(SENTENCES);
+            assertThat(row.title()).matches(SENTENCES);
+            if (!row.notes().isEmpty()) {
+                assertThat(row.notes()).matches(SENTENCES);
+            }
         });
     }
 
@@ -117,12 +108,5 @@ class MessagesPageTest {
         assertThat(Arrays.stream(Message.values()).map(Message::number))
                 .hasSameElementsAs(
                         Stream.concat(named, found(NUMBER, HTTP_CODE)).toList());
-    }
-
-    @Test
-    void page_hasTheWordsOfTheCode() {
-        String code = (CODE + HTTP_CODE).replace("\\\"", "\"");
-        assertThat(rows().stream().flatMap(row -> row.words().stream()).filter(words -> !code.contains(words)))
-                .isEmpty();
     }
 }

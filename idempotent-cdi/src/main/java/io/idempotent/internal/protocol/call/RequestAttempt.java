@@ -17,6 +17,8 @@ import io.idempotent.internal.protocol.state.RequestMode;
 import io.idempotent.internal.protocol.state.ResponseState;
 import io.idempotent.internal.protocol.state.ResponseState.Response;
 import io.idempotent.internal.support.platform.CallersLoop;
+import io.idempotent.internal.support.settings.Message;
+import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.PendingAnswer;
@@ -76,10 +78,12 @@ public final class RequestAttempt implements PendingAnswer {
         if (kind == Kind.SUCCESS
                 && mode != RequestMode.ALONE
                 && attempt.state().response() instanceof ResponseState.Unjoined) {
-            LOG.log(
-                    System.Logger.Level.ERROR,
-                    "A request for operation '" + attempt.operationName() + "' succeeded without the interceptor of its"
-                            + " method: let CDI create the resource instead of 'new'.");
+            Problem problem = new Problem(
+                    Message.RESOURCE_NOT_INTERCEPTED,
+                    "operation '" + attempt.operationName() + "'",
+                    "a request succeeded without the interceptor of its method; let CDI create the resource instead"
+                            + " of 'new'");
+            LOG.log(System.Logger.Level.ERROR, problem.toString());
         }
         Response response = new Response(Optional.of(kind), content);
         CompletionStage<?> end = recorded.get();
