@@ -46,12 +46,11 @@ class SettingsPageTest {
     @BeforeAll
     static void read() throws IOException {
         List<String> lines = new ArrayList<>(Files.readAllLines(Path.of("..", "docs", "reference/settings.md")));
-        lines.addAll(Files.readAllLines(Path.of("..", "docs", "reference/compatibility.md")));
+        List<String> upgrading = Files.readAllLines(Path.of("..", "docs", "operations/upgrading.md"));
+        int levels = upgrading.indexOf("## Levels of the defaults");
+        lines.addAll(upgrading.subList(levels, upgrading.indexOf("## Deprecated settings")));
         String level = "";
         for (String line : lines) {
-            if (line.equals("## Deprecated settings")) {
-                break;
-            }
             List<String> cells = Arrays.stream(line.split("\\|", -1))
                     .map(cell -> cell.strip().replace("`", ""))
                     .toList();
