@@ -80,7 +80,7 @@ final class ServerPart implements Part {
     }
 
     private static List<String> poolOfTheGuide(int port, String database) throws IOException {
-        return Page.source("docs/operations/adding-redis.md")
+        return Page.source("docs/operations/redis.md")
                 .lines()
                 .filter(line -> line.startsWith("create-jdbc-connection-pool ") || line.startsWith("set resources."))
                 .map(line -> line.replaceFirst(

@@ -102,7 +102,7 @@ public final class Applications {
 
     public static String webXmlOfTheGuide() {
         try {
-            return Page.of("operations/adding-redis.md").blocks("xml").stream()
+            return Page.of("operations/servers.md").blocks("xml").stream()
                     .filter(block -> block.contains("<web-app"))
                     .findFirst()
                     .orElseThrow();

@@ -70,7 +70,7 @@ class GuideIT extends WithBrowser {
     @Test
     void formWithAToken_placesEachOrderOnce_withRedisAndAfterItsLoss() throws Exception {
         Page tokens = Page.of("tasks/browser.md");
-        Page addingRedis = Page.of("operations/adding-redis.md");
+        Page addingRedis = Page.of("operations/redis.md");
         int postgresPort = createDatabase(addingRedis);
         try (RedisProcess redis = RedisProcess.started();
                 PayaraMicro server = PayaraMicro.start(
@@ -80,7 +80,7 @@ class GuideIT extends WithBrowser {
                                 settings -> settings.replace("6379", String.valueOf(redis.port())),
                                 Page.of("start/first-method.md"),
                                 tokens,
-                                addingRedis),
+                                Page.ofSettings(addingRedis.blocks("properties").get(0))),
                         project,
                         "ledger/none",
                         TIMEOUTS,
