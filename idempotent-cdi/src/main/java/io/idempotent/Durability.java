@@ -30,6 +30,13 @@ public enum Durability {
      * operators do not see a running call. If the reply to the commit is lost, the caller gets the container's
      * exception, and a retry gets the result. Combining {@code CLAIMED} with {@link WhenInProgress#WAIT},
      * {@link Idempotent#replayOn()} or {@link Recovery#RECONCILE} fails deployment.
+     *
+     * <p>The method must be synchronous. A duplicate is rejected inside the transaction, so a {@code @Retry},
+     * {@code @Fallback} or {@code @CircuitBreaker} outside the transaction sees the rejection as a failure, and
+     * duplicates can open the breaker. Exclude {@link IdempotencyException}, for example with {@code skipOn}.
+     *
+     * <p>{@link IdempotencyContext#childKey} throws in a transactional observer of such a call, and CDI only logs that
+     * exception. Get the child key in the method, and put it into the event.
      */
     CLAIMED
 }

@@ -42,6 +42,8 @@ public interface IdempotencyContext {
      * Returns the attempt's fencing token, a number that increases with each attempt for one key. A remote system that
      * stores the highest token it has seen can reject a request from an older attempt.
      *
+     * <p>On PostgreSQL, injecting this context makes reservations wait for the disk, so that no crash reuses a token.
+     *
      * @return the fencing token; empty for {@link Durability#VOLATILE}, for a call without a key, and for a call whose
      *     record is inserted in the method's transaction, as with {@link Durability#CLAIMED}
      * @throws IdempotencyException if PostgreSQL does not confirm that the call still holds its key. The library asks
@@ -74,6 +76,10 @@ public interface IdempotencyContext {
      * began the transaction. If the method joined the caller's transaction, the caller gets
      * {@link TransactionLostException}, because the caller's work is rolled back, too. An exception that the method
      * throws reaches the caller in either case.
+     *
+     * <p>Only the innermost call is marked. The mark takes precedence over {@link Idempotent#replayOn()} and
+     * {@code dontRollbackOn}, and also works if an optional key is missing. To mark an asynchronous call from another
+     * thread, {@link #capture()} the context in the method, and mark that context before the stage completes.
      *
      * @throws IllegalStateException if no idempotent method runs on this thread, or if the method has already ended
      * @throws UnsupportedOperationException if an implementation other than the library's does not override this method

@@ -63,7 +63,7 @@ import jakarta.interceptor.InterceptorBinding;
  * {@code <class>/<method>/Idempotent/<attribute>}. For an annotation on a class, {@code <class>/Idempotent/<attribute>}
  * works, too.
  *
- * <p>The manual has the special cases, in {@code docs/reference/annotation.md} and {@code docs/reference/transactions.md}.
+ * <p>The manual has examples, in {@code docs/reference/annotation.md} and {@code docs/reference/transactions.md}.
  */
 @Documented
 @Inherited

@@ -46,6 +46,10 @@ public interface IdempotentOperation<T> {
      * unless the operation is {@link TransactionBoundary#REQUIRES_NEW}. If one item caused the exception, a suppressed
      * {@link BatchItemException} has the item's index.
      *
+     * <p>All items must belong to one tenant, and the operation cannot have {@code dontRollbackOn}.
+     * {@link WhenSucceeded#REJECT} does not apply to a batch. Under {@link WhenSucceeded#RUN_AGAIN}, an item runs even
+     * if an earlier item has the same key. These rules also hold for {@link #runEach}.
+     *
      * @param items the items
      * @param key a function that calls {@link #key} on this operation for an item, with or without a payload
      * @param work the callback, which runs for each item that is not a duplicate
@@ -81,6 +85,11 @@ public interface IdempotentOperation<T> {
      * <p>A failure that no item caused ends the batch with an exception, as does an {@link Error} or an interrupt. Some
      * items may have committed by then. Retry the whole batch: the committed items are then skipped as duplicates,
      * unless they have no key.
+     *
+     * <p>With {@code idempotent.store=custom}, an item is reported as failed only after its second failure, because the
+     * first may be a failover of the database. A failed commit counts at once if the item leaves no record that could
+     * show its outcome. A write conflict that the store reports is retried for ten seconds, and then this method throws
+     * {@link StoreUnavailableException}.
      *
      * @param items the items, all of the caller's tenant
      * @param key a function that calls {@link #key} on this operation for an item, with or without a payload; called

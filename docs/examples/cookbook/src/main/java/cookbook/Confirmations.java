@@ -10,6 +10,7 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 
+import io.idempotent.IdempotencyContext;
 import io.idempotent.Idempotent;
 import io.idempotent.Recovery;
 
@@ -18,14 +19,17 @@ public class Confirmations {
     @Inject
     Mailer mailer;
 
+    @Inject
+    IdempotencyContext context;
+
     @Transactional(TxType.NOT_SUPPORTED)
     @Idempotent(name = "confirm", key = "#{order}", recovery = Recovery.RETRY)
     public void confirm(String order) throws IOException {
-        mailer.send(order);
+        mailer.send(context.childKey("email"), order);
     }
 
     @Idempotent(name = "confirm-async", key = "#{order}", recovery = Recovery.RETRY)
     public CompletionStage<Void> confirmAsync(String order) {
-        return mailer.sendAsync(order);
+        return mailer.sendAsync(context.childKey("email"), order);
     }
 }

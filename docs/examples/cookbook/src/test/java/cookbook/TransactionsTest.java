@@ -29,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -227,6 +228,18 @@ class TransactionsTest {
         TestRecords.letPass(Duration.ofSeconds(31));
         confirmations.confirm("SO-1");
         assertEquals(List.of("SO-1"), mailer.sent());
+    }
+
+    @Test
+    void retrySendsTheSameKey_andAnotherOrderItsOwn() throws Exception {
+        mailer.failOnce(new ConnectException());
+        assertThrows(ConnectException.class, () -> confirmations.confirm("SO-1"));
+        confirmations.confirm("SO-1");
+        confirmations.confirm("SO-2");
+
+        List<String> keys = mailer.keys();
+        assertEquals(keys.get(0), keys.get(1));
+        assertNotEquals(keys.get(0), keys.get(2));
     }
 
     @Test

@@ -28,6 +28,7 @@ public interface StoreFixture {
 
     /**
      * Moves the end of a record's lease, or of its retention, into the past. It is called outside a transaction.
+     * It must also end a renewed lease, and must not delete the record.
      *
      * @param digest identifies the record
      */
@@ -35,7 +36,8 @@ public interface StoreFixture {
 
     /**
      * Lets time pass on the store's clock, possibly inside a transaction. The default implementation sleeps. If your
-     * test controls that clock, advance it instead.
+     * test controls that clock, advance it instead. The tests that let time pass have the JUnit tag {@code real-time},
+     * and sleep for nine seconds in all.
      *
      * @param time how much time must pass
      * @throws InterruptedException if the sleep is interrupted

@@ -63,10 +63,10 @@ class TestKitTest {
         static final Semaphore MAY_END = new Semaphore(0);
 
         @Override
-        public synchronized void send(String order) throws IOException {
+        public synchronized void send(String key, String order) throws IOException {
             STARTED.release();
             MAY_END.acquireUninterruptibly();
-            super.send(order);
+            super.send(key, order);
         }
     }
 

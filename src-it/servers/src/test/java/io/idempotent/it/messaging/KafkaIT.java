@@ -115,8 +115,10 @@ class KafkaIT {
         broker.create(TOPIC);
         broker.create(FAILED);
 
-        // The later blocks are for batches and for RabbitMQ.
-        String kafkaSettings = Page.of(PAGE).blocks("properties").get(0);
+        String kafkaSettings = Page.of(PAGE).blocks("properties").stream()
+                .filter(block -> block.contains(CHANNEL + "connector=smallrye-kafka"))
+                .findFirst()
+                .orElseThrow();
         settings.putAll(Page.ofSettings(kafkaSettings).settings());
         assertThat(settings).containsKey(CHANNEL + "group.id");
         settings.put("kafka.bootstrap.servers", broker.address());
