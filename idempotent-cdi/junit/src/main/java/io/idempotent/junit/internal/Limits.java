@@ -34,7 +34,7 @@ final class Limits {
     static final String TRANSACTIONAL = "@IdempotentTest ignores @Transactional and @TestTransaction on a test, because"
             + " the test is not a bean. Move the writes into a @Transactional method of a bean that is nested in the test"
             + " class, or inject UserTransaction. No rollback is needed: each container has its own database.";
-    static final String USE_QUARKUS_TEST = "Use @QuarkusTest with the test kit; see docs/start/testing.md#quarkus.";
+    static final String USE_QUARKUS_TEST = "Use @QuarkusTest with the test kit; see docs/operations/quarkus.md#testing.";
 
     private static final int MAX_CAUSES = 50;
     private static final Pattern CLASS_NAME = Pattern.compile("(?:[a-z]\\w*[./])+[A-Z][\\w$]*");
@@ -122,7 +122,7 @@ final class Limits {
                 : Optional.of(
                         "@IdempotentTest has met libraries whose versions conflict: " + String.join(", ", jars)
                                 + ". Find out with 'mvn dependency:tree -Dverbose' which of your dependencies brings the older"
-                                + " one, and remove it or raise its version; see docs/start/testing.md#what-idempotenttest-cannot-run.");
+                                + " one, and remove it or raise its version; see docs/reference/test-kit.md#what-idempotenttest-cannot-run.");
     }
 
     /** Hibernate looks up the XML schema for the version of a JPA descriptor, and throws if it has none. */

@@ -74,7 +74,7 @@ final class MissingBeans {
         if (Limits.has(type, "jakarta.data.repository.Repository")) {
             return Optional.of(
                     "It does not implement Jakarta Data repositories. Let the annotation processor"
-                            + " org.hibernate.orm:hibernate-processor generate the class; see docs/start/testing.md#jakarta-data.");
+                            + " org.hibernate.orm:hibernate-processor generate the class; see docs/reference/test-kit.md#jakarta-data.");
         }
         if (Modifier.isAbstract(type.getModifiers()) || !hasScopeOrPath(type)) {
             return Optional.empty();

@@ -62,8 +62,8 @@ public final class LockedKeys {
                     "operation '" + operation + "'",
                     "a key stays locked after its lease, so its retries are rejected as in progress. Unless its call is"
                             + " still running, the likely cause is a prepared XA transaction that waits for recovery"
-                            + " (docs/reference/transactions.md#xa-recovery), or the open transaction of a frozen node"
-                            + " (docs/operations/monitoring.md#a-frozen-or-disconnected-node)"));
+                            + " (docs/operations/runbooks.md#xa-recovery), or the open transaction of a frozen node"
+                            + " (docs/operations/runbooks.md#a-frozen-or-disconnected-node)"));
         }
     }
 

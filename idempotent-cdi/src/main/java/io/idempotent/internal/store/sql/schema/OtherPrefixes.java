@@ -151,7 +151,7 @@ final class OtherPrefixes {
                         + ". If they are this application's, retries of earlier calls run"
                         + " again, and document numbers repeat: "
                         + wayBack(other.prefix())
-                        + "rename the tables (docs/operations/tables.md#changing-the-prefix). If they are another application's, add "
+                        + "rename the tables (docs/operations/runbooks.md#changing-the-prefix). If they are another application's, add "
                         + TablePrefix.SETTING + ":" + Message.RECORDS_UNDER_OTHER_PREFIX.number()
                         + " to idempotent.suppress-checks");
     }
