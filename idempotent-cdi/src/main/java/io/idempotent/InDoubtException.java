@@ -25,7 +25,7 @@ public final class InDoubtException extends IdempotencyException {
                 Refusal.IN_DOUBT,
                 operation,
                 "the outcome of an earlier call with this key is unknown, so it is not run again. Retry later with the"
-                        + " same key, or settle it as described in docs/operations/monitoring.md.",
+                        + " same key, or settle it as described in docs/operations/runbooks.md#a-call-is-in-doubt.",
                 null);
         this.acknowledgedStatus = acknowledgedStatus.orElse(0);
     }

@@ -32,7 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The outcomes that docs/operations/monitoring.md describes. */
+/** The outcomes that docs/operations/monitoring.md and runbooks.md describe. */
 @IdempotentTest(settings = "idempotent.records.show-keys=true", exclude = Ledger.class)
 class OperationsTest {
     private static final String ANN = "ann@example.com";

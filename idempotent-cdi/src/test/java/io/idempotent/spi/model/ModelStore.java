@@ -61,7 +61,7 @@ import static io.idempotent.spi.model.Row.State.RELEASED;
 import static io.idempotent.spi.model.Row.State.RUNNING;
 import static io.idempotent.spi.model.Row.State.SUCCEEDED;
 
-/** A durable store in memory that follows docs/special-cases/own-store.md, except for the {@link Mistake} that it is given. */
+/** A durable store in memory that follows the Javadoc of its interface, except for the {@link Mistake} that it is given. */
 public final class ModelStore implements IdempotencyStore {
     private static final Set<Row.State> ANY_STATE = Set.of(Row.State.values());
     private static final Acquisition GONE = new Acquisition.InProgress(Duration.ZERO);

@@ -9,7 +9,7 @@ import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.Hold;
 
-/** The record of a key, with the fields that docs/special-cases/own-store.md lists. */
+/** The record of a key, with the fields that the Javadoc of {@code IdempotencyStore} lists. */
 record Row(State state, Hold hold, Optional<Fingerprint> second, Instant since, Instant until, Bytes outcome) {
     static final Bytes NO_OUTCOME = Bytes.of(new byte[0]);
 

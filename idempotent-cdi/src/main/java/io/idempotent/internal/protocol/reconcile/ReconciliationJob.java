@@ -142,7 +142,8 @@ public final class ReconciliationJob implements AutoCloseable {
                 Message.IN_DOUBT_WITHOUT_OPERATION,
                 "operation '" + name + "'",
                 "has attempts in doubt, but this application does not have the operation, or has not called it yet."
-                        + " They stay as they are until an operator settles them; see docs/operations/monitoring.md."));
+                        + " They stay as they are until an operator settles them; see"
+                        + " docs/operations/runbooks.md#a-call-is-in-doubt."));
     }
 
     private static void warn(String message, Throwable failure) {
