@@ -26,6 +26,9 @@ import java.lang.annotation.Target;
  *
  * <p>Records stay in their database. If an operation moves to another one, retries of its earlier calls run again.
  *
+ * <p>A bean's class takes precedence over its superclasses, and those over its interfaces. In each place, a setting
+ * such as {@code com.example.Loans/lend/Idempotent/datasource=loans} overrides the annotation.
+ *
  * @see OperationBuilder#datasource(String)
  * @since 1.2.0
  */

@@ -18,6 +18,9 @@ import io.idempotent.testkit.internal.CheckCommand;
  * <p>User and password come from the environment variables {@code JDBC_USER} and {@code JDBC_PASSWORD}. The command creates its tables
  * and drops them at the end. It does not run where one of them exists already. The exit code is 0 if no check failed, 1 if one did, and
  * 2 if the checks could not start.
+ *
+ * <p>The user must be allowed to create and drop tables in the schema. On SQL Server, omit the schema: the command uses
+ * the user's default schema.
  */
 public final class CheckDatabase {
     private CheckDatabase() {}
