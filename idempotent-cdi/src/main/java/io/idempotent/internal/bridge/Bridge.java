@@ -20,9 +20,6 @@ public interface Bridge extends Attempts {
     /** Returns the setting {@code idempotent.http.recognize-retries}. */
     boolean recognizesRetries();
 
-    /** Returns whether {@link #sender} calls a {@code PrincipalResolver} of the application. */
-    boolean hasPrincipalResolver();
-
     /** Returns whether the named operation has {@code anonymous = ALLOW}, in its annotation or by an override. */
     boolean allowsAnonymous(String operation);
 

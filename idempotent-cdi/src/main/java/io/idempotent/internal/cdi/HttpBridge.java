@@ -252,11 +252,6 @@ public class HttpBridge implements Bridge {
     }
 
     @Override
-    public boolean hasPrincipalResolver() {
-        return callers().hasResolver();
-    }
-
-    @Override
     public boolean isNameless(String operation, Principal authenticated) {
         return callers().isNameless(named(operation), authenticated);
     }

@@ -86,6 +86,7 @@ class ExactReplayTest implements HiddenFieldCases.Client {
         "roles, 0, 0",
         "rolesBehindDeclaredCors, 0, 0",
         "rolesBehindCors, 1, 1",
+        "intercepted, 0, 1",
         "declaredCors, 0, 0",
         "allDeclared, 0, 0"
     })

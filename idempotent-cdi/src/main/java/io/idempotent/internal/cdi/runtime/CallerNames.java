@@ -52,11 +52,7 @@ public final class CallerNames {
 
     /** Returns whether the application or the container can identify the caller of a method without an HTTP request. */
     boolean hasSource() {
-        return hasResolver() || server.has(Principal.class);
-    }
-
-    public boolean hasResolver() {
-        return resolver.isPresent();
+        return resolver.isPresent() || server.has(Principal.class);
     }
 
     /**

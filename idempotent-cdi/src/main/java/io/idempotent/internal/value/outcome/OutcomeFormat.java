@@ -250,7 +250,9 @@ public final class OutcomeFormat {
      */
     public Bytes sent(Bytes before, Bytes response) {
         if (response.length() == 0 && OutcomeWithResponse.isExact(before)) {
-            return OutcomeWithResponse.unsent(before);
+            return OutcomeWithResponse.read(before)
+                    .map(OutcomeWithResponse::unsent)
+                    .orElse(before);
         }
         return OutcomeWithResponse.read(before)
                 .filter(filtered -> !filtered.isWithheld() && (!isResponse() || OutcomeKind.isFailure(before)))

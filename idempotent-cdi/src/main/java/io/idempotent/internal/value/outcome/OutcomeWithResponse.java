@@ -112,7 +112,7 @@ public record OutcomeWithResponse(Rule rule, long awaitedAt, Bytes unfiltered, B
         return read(envelope).filter(outcome -> outcome.response.length() == 0);
     }
 
-    private Bytes unsent() {
+    Bytes unsent() {
         if (rule != Rule.TIMED) {
             return with(OutcomeKind.GONE.withoutContent());
         }

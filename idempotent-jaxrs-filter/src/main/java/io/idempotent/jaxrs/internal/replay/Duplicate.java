@@ -170,7 +170,7 @@ final class Duplicate {
     private Finding findIn(BoundResponse bound) {
         if (policy.isSameCaller(bound.caller(), facts.recipient(), () -> hidesMore(bound))) {
             return bound.sent().isPresent()
-                    ? forFirstCaller(bound.sent().get())
+                    ? new Finding(Found.RESPONSE, bound.sent())
                     : findIn(bound.draft().orElseThrow(this::gone));
         }
         if (policy.storesResults() && bound.entityDigest().equals(BoundResponse.NULL_RESULT)) {
@@ -187,16 +187,6 @@ final class Duplicate {
                 .filter(any -> !policy.storesResults())
                 .map(draft -> fromDraft(bound, draft))
                 .orElseGet(() -> new Finding(Found.NO_OUTCOME, Optional.empty(), bound.sent(), Optional.empty()));
-    }
-
-    private Finding forFirstCaller(StoredResponse response) {
-        Object result = outcome instanceof StoredOutcome.Result ? outcome.value() : null;
-        boolean isRebuilt = policy.storesResults()
-                && result != null
-                && ResultDraft.isReproducedBy(result, response, facts.renderer());
-        return isRebuilt
-                ? new Finding(Found.REPEATABLE_OUTCOME, Optional.empty())
-                : new Finding(Found.RESPONSE, Optional.of(response));
     }
 
     private boolean hidesMore(BoundResponse bound) {
@@ -278,16 +268,45 @@ final class Duplicate {
     /**
      * Replays the response that the first caller got, if the record holds both that response and the method's result.
      * The response filters get the result as their entity, because they may cast it to its class. After the filters
-     * have run, the stored response is sent in place of whatever they have produced. A {@link ResultDraft} has not
-     * passed the filters yet, so their changes to it count.
+     * have run, the stored response is sent in place of whatever they have produced.
      */
     private @Nullable Object inPlaceOfOutcome(StoredResponse sent) {
+        if (ResultDraft.isDraft(sent)) {
+            return fromResultDraft(sent.unfinished());
+        }
         Replay replay = replayOf(Optional.of(sent), null);
         onResponse.accept(made -> {
             replay.replace(made, !outcome.isMissing());
             return Optional.of(replay);
         });
         return outcome.isMissing() ? null : outcome.get();
+    }
+
+    /**
+     * Replays a {@link ResultDraft}. The first response may not have been sent yet, so whatever changes a result after
+     * the commit must do so again. The retry therefore gets the stored result. The draft replaces its body only if the
+     * result is now written differently, for example in another order, and no interceptor has changed or rejected it.
+     */
+    private @Nullable Object fromResultDraft(StoredResponse draft) {
+        Object result = outcome.isMissing() ? null : outcome.get();
+        Optional<StoredResponse> again = rendered(result);
+        if (again.isPresent() && ResultDraft.isReproducedBy(again.get(), draft)) {
+            return result;
+        }
+        Replay replay = replayOf(Optional.of(draft), null);
+        onResponse.accept(made -> {
+            made.getHeaders().putSingle(Replay.HEADER, "true");
+            if (made.getStatus() >= 300 || !rendered(made.getEntity()).equals(again)) {
+                return Optional.empty();
+            }
+            replay.replace(made, result != null);
+            return Optional.of(replay);
+        });
+        return result;
+    }
+
+    private Optional<StoredResponse> rendered(@Nullable Object entity) {
+        return Optional.ofNullable(entity).flatMap(facts.renderer()::rendered);
     }
 
     private Replay replayOf(Optional<StoredResponse> response, @Nullable Object result) {

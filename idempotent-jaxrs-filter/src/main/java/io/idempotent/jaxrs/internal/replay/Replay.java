@@ -12,8 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 
 import jakarta.json.JsonArray;
 import jakarta.json.JsonException;
@@ -104,11 +106,7 @@ final class Replay implements ResponseHooks {
     void replace(ContainerResponseContext made, boolean keepsEntity) {
         made.setStatus(response.getStatus());
         if (!keepsEntity) {
-            // The runtime has built its response without this entity, and so has chosen no content type for it.
-            MediaType type = stored.flatMap(StoredResponse::type)
-                    .map(recorded -> MediaType.valueOf(recorded.text()))
-                    .orElseGet(response::getMediaType);
-            made.setEntity(response.getEntity(), resource.annotations(), type);
+            made.setEntity(response.getEntity(), resource.annotations(), response.getMediaType());
         }
         made.getHeaders().putAll(response.getHeaders());
     }
@@ -271,13 +269,18 @@ final class Replay implements ResponseHooks {
             response.getHeaders().remove(HttpHeaders.CONTENT_LENGTH);
             direct.ifPresent(DirectWriters::skipInterceptors);
         }
-        // The edits come first, so that a header that the next step removes does not seem to be removed by a filter.
-        stored.flatMap(recorded -> recorded.note(StoredResponse.EDITED_HEADERS))
-                .ifPresent(before -> acceptEdits(response.getHeaders(), before));
-        stored.flatMap(recorded -> recorded.note(StoredResponse.SENT_HEADERS))
-                .ifPresent(sent -> ResponseHeaders.retain(response.getHeaders(), sent));
+        stored.ifPresent(recorded -> removeUnsentHeaders(recorded, response));
         stored.ifPresent(recorded -> putBack(recorded, response));
         response.getHeaders().putSingle(HEADER, "true");
+    }
+
+    private static void removeUnsentHeaders(StoredResponse recorded, ContainerResponseContext response) {
+        recorded.note(StoredResponse.SENT_HEADERS).ifPresent(afterFilters -> {
+            // A writer sets its headers after that list was made, so they are only among the stored headers.
+            StringJoiner sent = new StringJoiner(",").add(afterFilters);
+            recorded.headers().forEach(header -> sent.add(header.name().toLowerCase(Locale.ROOT)));
+            ResponseHeaders.retain(response.getHeaders(), sent.toString());
+        });
     }
 
     private void putBack(StoredResponse recorded, ContainerResponseContext filtered) {
@@ -286,6 +289,7 @@ final class Replay implements ResponseHooks {
             return;
         }
         filtered.setStatus(recorded.status());
+        recorded.note(StoredResponse.EDITED_HEADERS).ifPresent(before -> acceptEdits(filtered.getHeaders(), before));
         // Pass copies, because an interceptor that sets a header changes the list of its values in place.
         filtered.getHeaders().putAll(ResponseHeaders.copied(headers));
         if (recorded.entity() == StoredResponse.Entity.NONE) {

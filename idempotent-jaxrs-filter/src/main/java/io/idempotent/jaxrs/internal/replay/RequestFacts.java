@@ -28,7 +28,7 @@ final class RequestFacts {
     private final Optional<DirectWriters> direct;
     private final List<MediaType> acceptable;
     private final ResultRenderer renderer;
-    private final Optional<Recipient> resolvedBeforeMethod;
+    private final Optional<Recipient> recipientBeforeMethod;
     private volatile @Nullable Recipient recipient;
 
     /**
@@ -68,30 +68,31 @@ final class RequestFacts {
             Recipient early = identify();
             this.recipient = early.isGuest() ? null : early;
         }
-        this.resolvedBeforeMethod = mustResolveBeforeMethod() ? Optional.of(identify()) : Optional.empty();
+        if (mayStoreResultDraft() && !pipeline.resource().isAsynchronous()) {
+            Recipient early = identify();
+            this.recipient = early.isGuest() ? null : early;
+            this.recipientBeforeMethod = Optional.of(early);
+        } else {
+            this.recipientBeforeMethod = Optional.ofNullable(recipient);
+        }
     }
 
-    /**
-     * Returns whether {@link #recipientAtCommit} would otherwise run a {@code PrincipalResolver} in the method's
-     * transaction. A resolver that is an EJB, and throws for a guest, would roll that transaction back.
-     */
-    private boolean mustResolveBeforeMethod() {
-        Resource resource = pipeline.resource();
-        boolean mayStoreDraft = policy.isExact()
+    private boolean mayStoreResultDraft() {
+        return policy.isExact()
                 && policy.storesResults()
-                && !resource.method().getReturnType().isPrimitive();
-        return mayStoreDraft && !resource.isAsynchronous() && pipeline.bridge().hasPrincipalResolver();
+                && !pipeline.resource().method().getReturnType().isPrimitive();
     }
 
     private Recipient identify() {
         return Recipient.of(request, path.headers(), operation.name(), pipeline.bridge());
     }
 
-    /** Returns the caller at the end of the method, or empty if the thread that ends the method may not know the user. */
-    Optional<Recipient> recipientAtCommit() {
-        return pipeline.resource().isAsynchronous()
-                ? Optional.ofNullable(recipient)
-                : Optional.of(resolvedBeforeMethod.orElseGet(this::recipient));
+    /**
+     * Returns the caller to whom a {@link ResultDraft} is bound, if that caller was known before the method ran. It is
+     * not looked up in the method's transaction, which an EJB that throws for a guest would roll back.
+     */
+    Optional<Recipient> recipientBeforeMethod() {
+        return recipientBeforeMethod;
     }
 
     private static Retries retries(Bridge bridge, KeyedOperation operation) {

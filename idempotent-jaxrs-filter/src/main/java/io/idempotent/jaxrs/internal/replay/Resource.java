@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
+import jakarta.interceptor.Interceptors;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.container.Suspended;
@@ -42,6 +43,7 @@ public final class Resource {
     private final Annotation[] annotations;
     private final List<MediaType> produced;
     private final boolean isAsynchronous;
+    private final boolean listsInterceptors;
 
     private Resource(Method method, Class<?> type) {
         this.method = method;
@@ -55,6 +57,8 @@ public final class Resource {
                 .filter(annotation -> seen.add(annotation.annotationType()))
                 .toArray(Annotation[]::new);
         this.produced = produced();
+        this.listsInterceptors = method.isAnnotationPresent(Interceptors.class)
+                || hierarchy(type).anyMatch(owner -> owner.isAnnotationPresent(Interceptors.class));
         this.isAsynchronous = CompletionStage.class.isAssignableFrom(method.getReturnType())
                 || Quarkus.isUni(method.getReturnType())
                 || declarations()
@@ -235,6 +239,11 @@ public final class Resource {
         return isAsynchronous && declared instanceof ParameterizedType later
                 ? later.getActualTypeArguments()[0]
                 : declared;
+    }
+
+    /** Returns whether {@code @Interceptors} applies. Such an interceptor can change a result after the commit point. */
+    boolean listsInterceptors() {
+        return listsInterceptors;
     }
 
     /** Returns whether every runtime reliably chooses the same content type if the response sets none. */

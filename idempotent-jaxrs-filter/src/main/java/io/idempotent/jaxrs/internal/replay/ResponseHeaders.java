@@ -214,7 +214,9 @@ final class ResponseHeaders {
         Set<String> different = new HashSet<>();
         for (String name : names) {
             List<String> sentValues = values(sent.headers(), name);
-            boolean isSentButNotStored = lists(sentNames, name) && sentValues.isEmpty();
+            // A draft has no list of the sent headers, and is stored only if all filters are repeatable.
+            boolean isSent = ResultDraft.isDraft(sent) ? !own.contains(name) : lists(sentNames, name);
+            boolean isSentButNotStored = isSent && sentValues.isEmpty();
             boolean isCompared = isStored(name) && !isOfTransfer(name) && !isSentButNotStored;
             if (isCompared && !values(rebuilt, name).equals(sentValues)) {
                 different.add(name);

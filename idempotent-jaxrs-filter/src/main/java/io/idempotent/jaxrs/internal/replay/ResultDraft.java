@@ -21,40 +21,41 @@ import io.idempotent.spi.Bytes;
 record ResultDraft(Recipient recipient, StoredResponse response, Bytes content) {
     private static final String NOTE = "Proxy-Idempotent-Draft";
 
-    /** Serializes a result. Returns empty if the caller is not known yet, or the result cannot be written in advance. */
+    /** Serializes a result. Returns empty if the caller or the response cannot be known before the commit. */
     static Optional<ResultDraft> of(Object result, String resultDigest, ResponseTraits traits, RequestFacts facts) {
-        Optional<Recipient> caller = facts.recipientAtCommit();
-        Optional<StoredResponse> rendered =
-                caller.flatMap(any -> facts.renderer().rendered(result));
-        if (caller.isEmpty() || rendered.isEmpty()) {
+        Optional<Recipient> caller = facts.recipientBeforeMethod();
+        if (caller.isEmpty() || facts.pipeline().resource().listsInterceptors()) {
             return Optional.empty();
         }
-        StoredResponse noted = rendered.get().noting(NOTE, "true");
-        // A replay discards what filters do to a finished response, but they must be able to change the draft.
-        StoredResponse stored = facts.endpoint().chain().hasFilters() ? noted : noted.finished();
+        // A runtime can have a writer that turns any object into text, and yet send JSON if the method names no type.
+        Optional<StoredResponse> rendered = facts.renderer().rendered(result).filter(StoredResponse::isJson);
+        if (rendered.isEmpty()) {
+            return Optional.empty();
+        }
         BoundResponse bound = new BoundResponse(
                 facts.policy().boundTo(caller.get(), traits),
                 facts.policy().rebuild(traits),
                 resultDigest,
                 "",
-                Optional.of(stored),
+                Optional.of(inTheFormOfASentResponse(rendered.get())),
                 Optional.empty());
         return bound.write().map(content -> new ResultDraft(caller.get(), rendered.get(), content));
+    }
+
+    private static StoredResponse inTheFormOfASentResponse(StoredResponse draft) {
+        StoredResponse.Type type =
+                new StoredResponse.Type(draft.type().orElseThrow().text(), false);
+        return draft.with(type, draft.entity(), draft.body())
+                .noting(NOTE, "true")
+                .finished();
     }
 
     static boolean isDraft(StoredResponse stored) {
         return stored.note(NOTE).isPresent();
     }
 
-    /**
-     * Returns whether a stored response is a draft, and the stored result is written as that draft in the current
-     * request. The retry is then better served from the result: nobody may have seen the first response, and code that
-     * changes the result after the commit, such as an EJB's interceptor, does so again only if it gets the object.
-     */
-    static boolean isReproducedBy(Object result, StoredResponse stored, ResultRenderer renderer) {
-        return isDraft(stored)
-                && renderer.rendered(result)
-                        .filter(again -> again.isSentAs(stored.without(NOTE)))
-                        .isPresent();
+    /** Returns whether a stored draft equals the response to which its result has been serialized again. */
+    static boolean isReproducedBy(StoredResponse again, StoredResponse stored) {
+        return again.isSentAs(stored.without(NOTE));
     }
 }

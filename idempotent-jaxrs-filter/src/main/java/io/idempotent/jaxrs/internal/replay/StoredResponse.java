@@ -298,6 +298,11 @@ public record StoredResponse(
         return new StoredResponse(status, type, headers, entity, body, true);
     }
 
+    /** Returns this response as one that the filters have yet to change. */
+    StoredResponse unfinished() {
+        return new StoredResponse(status, type, headers, entity, body, false);
+    }
+
     /** Returns this response in its storage format, or empty if a header is too long for that format. */
     @SuppressWarnings("EnumOrdinal") // The format stores ordinals, and a test checks that they never change.
     public Optional<Bytes> write() {

@@ -85,11 +85,29 @@ interface PlainResultRules {
 
     @Test
     default void draft_doesNotUndoAChangeOfTheResultAfterTheCommit() {
-        Offer offer = articles(Behind.NONE, "secret")
-                .changingItsResult(any -> new Articles(Set.of()))
-                .unsent();
+        for (Offer offer : List.of(articles(Behind.NONE, "secret"), unsorted(Behind.NONE))) {
+            offer.changingItsResult(any -> new Articles(Set.of())).unsent();
 
-        assertThat(List.of(offer.to(CLERK), offer.to(CLERK))).containsOnly("200 {\"names\":[]}");
+            assertThat(List.of(offer.to(CLERK), offer.to(CLERK))).containsOnly("200 {\"names\":[]}");
+        }
+    }
+
+    @Test
+    default void draft_doesNotReplaceARejectionAfterTheCommit() {
+        Offer offer = unsorted(Behind.NONE).changingItsResult(any -> {
+            throw RetryRules.failure(500);
+        });
+
+        assertThat(List.of(offer.to(CLERK), offer.to(CLERK))).containsOnly("500 failed");
+    }
+
+    @Test
+    default void draft_isDropped_ifTheSentResponseIsTooLargeToReplaceIt() {
+        Articles large = new Articles(Set.of("n".repeat(OfferServer.MAX_BODY)));
+        Offer offer = unsorted(Behind.NONE).changingItsResult(any -> large);
+
+        assertThat(offer.to(CLERK)).startsWith("200");
+        assertThat(offer.to(CLERK)).isEqualTo(GONE);
     }
 
     @Test

@@ -251,9 +251,9 @@ class RollingUpgradeIT {
         assertThat(cases)
                 .isNotEmpty()
                 .map(old::first)
-                .flatMap(current::differences)
+                .flatMap(current::breaches)
                 .isEmpty();
-        assertThat(cases).map(current::first).flatMap(old::differences).isEmpty();
+        assertThat(cases).map(current::first).flatMap(old::breaches).isEmpty();
         assertThat(strings("SELECT operation FROM idempotency_reservation WHERE result LIKE '%Idempotent-Draft%'"))
                 .anyMatch(operation -> operation.contains("noneWrapper"))
                 .anyMatch(operation -> operation.contains("declaredCorsWrapper"));
