@@ -291,9 +291,9 @@ public record BeanMethod(Method method, Class<?> beanClass) {
         return callsServletResponse(RESPONDING);
     }
 
-    /** Returns whether the method takes an {@code HttpServletResponse} as an argument, or sets a header on one. */
-    boolean usesServletResponse() {
-        return takes(SERVLET_RESPONSE) || callsServletResponse(SETTING_HEADER);
+    /** Returns whether the method sets a header on an {@code HttpServletResponse}. */
+    boolean setsServletHeader() {
+        return callsServletResponse(SETTING_HEADER);
     }
 
     private boolean callsServletResponse(Pattern names) {
@@ -330,6 +330,11 @@ public record BeanMethod(Method method, Class<?> beanClass) {
                     .toList());
         }
         return reached.stream();
+    }
+
+    /** Returns the types of the parameters, with type variables resolved as the bean class binds them. */
+    Stream<Class<?>> parameterTypes() {
+        return Arrays.stream(parameters(method, beanClass));
     }
 
     private boolean takes(String name) {

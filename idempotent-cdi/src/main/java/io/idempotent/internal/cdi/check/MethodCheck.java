@@ -107,6 +107,7 @@ public final class MethodCheck {
         asynchrony();
         joinedReconciliation();
         lateObserver();
+        ReplyParameterCheck.check(method, definition, check);
         FaultToleranceCheck.warn(method, check);
         CheckedExceptionCheck.warn(method, definition, context.settings().rollback(), check);
         check.claim(definition, method.businessLogicTransaction());
@@ -387,10 +388,6 @@ public final class MethodCheck {
                 method.sendsEvents(),
                 Message.EVENT_STREAM,
                 "an event stream cannot be replayed; return a single response");
-        String bypass = "what is written to an HttpServletResponse cannot be replayed; return a Response";
-        boolean responds = method.respondsByServlet();
-        check.rejectIf(responds, Message.SERVLET_RESPONSE, bypass)
-                .warnIf(!responds && method.usesServletResponse(), Message.SERVLET_RESPONSE, bypass);
         check.rejectIf(
                 method.readsByServlet(),
                 Message.SERVLET_REQUEST_BODY,
