@@ -23,6 +23,7 @@ import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.types.UnusableValueException;
 import io.idempotent.internal.value.outcome.OutcomeWithResponse.Rule;
 import io.idempotent.internal.value.result.JsonbResultCodec;
+import io.idempotent.internal.value.result.ProtobufResults;
 import io.idempotent.internal.value.result.RoundTripCheck;
 import io.idempotent.internal.value.result.StoredFields;
 import io.idempotent.spi.AnswerFormat;
@@ -483,23 +484,26 @@ public final class OutcomeFormat {
         // If the HTTP response can be stored in the result's place, a retry needs no field that accessors do not
         // return.
         StoredFields.Reach reach = http().isPresent() ? StoredFields.Reach.RETURNED : StoredFields.Reach.COMPUTED_FROM;
+        String remedy = codec instanceof JsonbResultCodec
+                ? RoundTripCheck.REMEDY
+                : "set whenSucceeded = REJECT if duplicates need no result";
         try {
-            return writable(
-                    () -> roundTrip.check(result, reach),
-                    codec instanceof JsonbResultCodec
-                            ? "; " + RoundTripCheck.REMEDY
-                            : "; set whenSucceeded = REJECT if duplicates need no result");
+            return writable(() -> roundTrip.check(result, reach), () -> advice(remedy));
         } catch (UnusableValueException mismatch) {
             throw new ResultNotStorableException(
-                    operation, mismatch.getMessage() + "; " + RoundTripCheck.REMEDY + ".", null);
+                    operation, mismatch.getMessage() + advice(RoundTripCheck.REMEDY) + ".", null);
         }
     }
 
-    private <T> T writable(Supplier<T> writing) {
-        return writable(writing, "");
+    private String advice(String usualRemedy) {
+        return "; " + ProtobufResults.explanation(type).orElse(usualRemedy);
     }
 
-    private <T> T writable(Supplier<T> writing, String remedy) {
+    private <T> T writable(Supplier<T> writing) {
+        return writable(writing, () -> "");
+    }
+
+    private <T> T writable(Supplier<T> writing, Supplier<String> remedy) {
         try {
             return writing.get();
         } catch (UnusableValueException mismatch) {
@@ -507,7 +511,7 @@ public final class OutcomeFormat {
         } catch (RuntimeException | StackOverflowError | LinkageError | ServiceConfigurationError failure) {
             throw new ResultNotStorableException(
                     operation,
-                    "it cannot be written as " + type.getTypeName() + remedy + ".",
+                    "it cannot be written as " + type.getTypeName() + remedy.get() + ".",
                     CodecFailures.redacted(failure));
         }
     }

@@ -53,7 +53,7 @@ public final class Comparison {
      * These types are compared by {@code equals}, because their fields hold caches that differ between equal objects.
      */
     private static final Set<String> WITH_VALUE_EQUALITY =
-            Set.of("com.google.protobuf.MessageLite", "javax.money.MonetaryAmount");
+            Set.of(ProtobufResults.MESSAGE, "javax.money.MonetaryAmount");
 
     private static final PerClass<Boolean> HAS_VALUE_EQUALITY = new PerClass<>(type -> JsonTree.of(type)
                     .isPresent()

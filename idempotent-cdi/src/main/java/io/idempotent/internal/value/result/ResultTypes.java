@@ -151,9 +151,10 @@ public final class ResultTypes {
         Optional<String> problem = check.problem(declared);
         if (problem.isPresent()
                 && new ResultTypes(use, json, true).problem(declared).isPresent()) {
-            return problem;
+            return problem.map(text -> check.explained(declared, text));
         }
         problem.or(() -> check.doubts.stream().findFirst())
+                .map(text -> check.explained(declared, text))
                 .ifPresent(doubt -> warning.accept("the result type may not be storable: " + doubt));
         return Optional.empty();
     }
@@ -188,6 +189,17 @@ public final class ResultTypes {
      */
     private boolean isSettled() {
         return objects > MAX_OBJECTS && !doubts.isEmpty();
+    }
+
+    /** Names a protobuf message as the cause of the problem, unless the type would fail with any codec. */
+    private String explained(Type declared, String problem) {
+        if (use != Use.JSON
+                || new ResultTypes(Use.OTHER, json, false).problem(declared).isPresent()) {
+            return problem;
+        }
+        return ProtobufResults.explanation(declared)
+                .map(why -> declared.getTypeName() + " could not be replayed: " + why)
+                .orElse(problem);
     }
 
     private static String notReplayable(Type declared, String why) {
