@@ -15,12 +15,31 @@ public sealed class UnusableValueException extends RuntimeException {
         super(why);
     }
 
+    /** Words the reason for the object that has the value at a path of fields. The empty path is the object itself. */
+    public static String aboutField(String path, String why) {
+        return path.isEmpty() ? why : "has a value in the field '" + path + "' that " + why;
+    }
+
     /** No value of the class is usable, so the program is at fault, and not its input. */
     public static final class OfClass extends UnusableValueException {
         private static final long serialVersionUID = 1L;
 
+        private final String field;
+        private final String why;
+
         public OfClass(String why) {
-            super(why);
+            this("", why);
+        }
+
+        private OfClass(String field, String why) {
+            super(aboutField(field, why));
+            this.field = field;
+            this.why = why;
+        }
+
+        /** Returns the exception for the object that has the unusable value in the named field. */
+        public OfClass inField(String name) {
+            return new OfClass(field.isEmpty() ? name : name + '.' + field, why);
         }
     }
 }

@@ -22,6 +22,8 @@ import io.idempotent.internal.support.types.UnusableValueException;
  * not differ between two calls with the same key.
  */
 record Advice(Suggestions suggestions) {
+    static final String PASS_CONTENT = "pass its content as a byte[] or a string, and name that parameter too";
+
     private static final String OTHER_PARAMETER = "let the method take a string or a number that identifies it";
 
     /** Returns the advice for fixing a wrong key template. */
@@ -71,16 +73,51 @@ record Advice(Suggestions suggestions) {
             return write(named);
         }
         List<String> candidates = suggestions.parameters().keySet().stream()
-                .flatMap(name -> isValid(name, false) ? Stream.of(name) : values(name))
+                .flatMap(this::payloadPaths)
                 .filter(path -> isValid(path, false) && !path.contains(".JMS") && !path.endsWith(".propertyNames"))
                 .filter(addsToKey)
                 .toList();
         if (candidates.isEmpty()) {
             return "add a parameter with the values that must not change, and name it in 'payload'";
         }
-        return candidates.size() == 1 && suggestions.parameters().containsKey(candidates.get(0))
+        String proposal = candidates.size() == 1 && suggestions.parameters().containsKey(candidates.get(0))
                 ? write(candidates)
                 : "list all the values that must not change, out of " + expressions(candidates, ", ");
+        return proposal + omissions();
+    }
+
+    /** Returns the parameter, or its properties if it cannot be a payload as a whole. */
+    private Stream<String> payloadPaths(String parameter) {
+        Class<?> type = DeclaredTypes.raw(suggestions.type(parameter));
+        boolean isOneValue = isValid(parameter, false) || SupportedTypes.hidesFields(type) || XmlValues.isElement(type);
+        return isOneValue ? Stream.of(parameter) : values(parameter);
+    }
+
+    /** Names the values that a proposed payload cannot have, because a change in them would go unnoticed. */
+    private String omissions() {
+        List<String> omitted = suggestions.parameters().keySet().stream()
+                .filter(name -> !isValid(name, false)
+                        && !SupportedTypes.isContainerObject(DeclaredTypes.raw(suggestions.type(name))))
+                .flatMap(this::omittedFrom)
+                .toList();
+        return omitted.isEmpty()
+                ? ""
+                : ". That leaves out " + String.join(", ", omitted)
+                        + ", so a call that differs only there counts as a duplicate. To compare such a value, "
+                        + PASS_CONTENT;
+    }
+
+    private Stream<String> omittedFrom(String parameter) {
+        List<String> paths = payloadPaths(parameter).toList();
+        if (paths.contains(parameter)) {
+            return Stream.of(parameter);
+        }
+        Type type = suggestions.type(parameter);
+        Stream<String> withoutAccessor = PayloadClasses.types(type).keySet().stream()
+                .filter(field ->
+                        Suggestions.same(Suggestions.properties(type), field).isEmpty())
+                .map(field -> parameter + "." + field);
+        return Stream.concat(paths.stream().filter(path -> !isValid(path, false)), withoutAccessor);
     }
 
     /**

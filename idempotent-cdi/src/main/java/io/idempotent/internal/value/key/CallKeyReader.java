@@ -123,12 +123,25 @@ final class CallKeyReader {
                 text.append(parts.size() == start ? "" : "|");
                 addValue(part.component(name, properties.type(name, inner.type())), properties.read(single, name));
             }
+        } else if (single != null && XmlValues.isElement(single.getClass())) {
+            addElement(part.component(XmlValues.VALUE, XmlValues.valueType(inner.type())), XmlValues.element(single));
         } else {
             Value read = new Value(part, inner.type(), form(part, single));
             values.add(read);
             append(part.options().isText() && !read.isAbsent() ? read.form().asText() : read.form());
         }
         recordType(part, CanonicalForms.bare(value), start);
+    }
+
+    /** Adds the name and the value of an XML element. A nil element identifies nothing, and counts as null. */
+    private void addElement(Argument content, XmlValues.Element element) {
+        if (element.isNil()) {
+            addValue(content, null);
+            return;
+        }
+        append(CanonicalForms.single(element.name()));
+        text.append('|');
+        addValue(content, element.value());
     }
 
     /**
@@ -153,7 +166,7 @@ final class CallKeyReader {
         }
         if (value instanceof Enum<?> constant) {
             risks.add(CollisionRisk.OmittedType.of(part.label(), constant));
-        } else if (CanonicalForms.find(value).or(() -> FileValues.ofKey(value)).isEmpty()) {
+        } else if (CanonicalForms.findForKey(value).isEmpty() && !XmlValues.isElement(value.getClass())) {
             int layout =
                     parts.stream().skip(start).map(CanonicalValue::tag).toList().hashCode();
             risks.add(new CollisionRisk.OmittedType(

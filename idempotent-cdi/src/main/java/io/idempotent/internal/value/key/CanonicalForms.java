@@ -186,9 +186,12 @@ final class CanonicalForms {
         };
     }
 
+    static Optional<CanonicalValue> findForKey(Object value) {
+        return find(value).or(() -> FileValues.ofKey(value)).or(() -> XmlValues.single(value));
+    }
+
     static CanonicalValue single(Object value) {
-        return find(value)
-                .or(() -> FileValues.ofKey(value))
+        return findForKey(value)
                 .orElseThrow(() -> new UnusableValueException.OfClass(rejectionMessage(value.getClass())));
     }
 
@@ -281,7 +284,7 @@ final class CanonicalForms {
         return value.toString();
     }
 
-    private static String text(BigDecimal value) {
+    static String text(BigDecimal value) {
         // Check the size first, because stripping the zeros of a very long number is slow.
         if (value.unscaledValue().bitLength() > MAX_BITS) {
             throw tooManyDigits();
@@ -349,6 +352,7 @@ final class CanonicalForms {
                 || JsonTree.of(type).equals(Optional.of(JsonTree.JACKSON_2))
                 || DataFormats.isSingle(type)
                 || FileValues.isSingle(type)
+                || XmlValues.isSingle(type)
                 || mayBeSingleJdkValue(type);
     }
 

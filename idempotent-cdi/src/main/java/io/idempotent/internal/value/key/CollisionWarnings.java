@@ -70,11 +70,14 @@ public final class CollisionWarnings {
 
     private static void warnOfUnsupported(String subject, Argument argument, BiConsumer<Message, String> warnings) {
         SupportedTypes.doubtful(argument.type())
-                .ifPresent(type -> warnings.accept(
+                .ifPresent(nested -> warnings.accept(
                         Message.UNSUPPORTED_PAYLOAD,
-                        subject + argument.label() + " can hold a " + type.getTypeName()
+                        subject + argument.label() + " can hold a "
+                                + nested.shown().getTypeName()
+                                + (nested.field().isEmpty() ? "" : " in the field '" + nested.field() + "'")
                                 + ", and a call that passes one is rejected;"
-                                + " name the properties that must not change"));
+                                + " name the properties that must not change. That leaves this value out. To compare it, "
+                                + Advice.PASS_CONTENT));
     }
 
     /**

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javax.xml.datatype.XMLGregorianCalendar;
 
 import io.idempotent.internal.support.types.JdkClasses;
 import io.idempotent.internal.support.types.UnusableValueException;
@@ -144,6 +145,9 @@ final class PayloadForms {
         if (value instanceof Optional<?> optional) {
             return bare(optional.orElse(null));
         }
+        if (value != null && rules != Rules.RELEASE_1_0 && XmlValues.isElement(value.getClass())) {
+            return XmlValues.element(value).asMap();
+        }
         if (value != null
                 && (CanonicalForms.isJsonNodeUnknownToFirstRelease(value.getClass())
                         || DataFormats.isMoney(value.getClass()))) {
@@ -180,6 +184,9 @@ final class PayloadForms {
         if (value instanceof OffsetDateTime || value instanceof ZonedDateTime) {
             return new CanonicalValue('I', value.toString());
         }
+        if (value instanceof XMLGregorianCalendar date) {
+            return XmlValues.withOffset(date);
+        }
         if (hasNoFieldsOfItsOwn(type)) {
             return single(value).orElseGet(() -> structure(value, position));
         }
@@ -203,6 +210,7 @@ final class PayloadForms {
     private static boolean hasNoFieldsOfItsOwn(Class<?> type) {
         return JdkClasses.contains(type)
                 || type.isArray()
+                || XmlValues.isSingle(type)
                 || DataFormats.isSingle(type)
                 || DataFormats.isAvroString(type);
     }
@@ -217,7 +225,8 @@ final class PayloadForms {
                 ? CanonicalForms.find(value)
                 : CanonicalForms.nonFinite(value)
                         .or(() -> CanonicalForms.find(value))
-                        .or(() -> FileValues.ofPayload(value));
+                        .or(() -> FileValues.ofPayload(value))
+                        .or(() -> XmlValues.single(value));
     }
 
     private CanonicalValue structure(Object value, Position position) {
@@ -293,7 +302,7 @@ final class PayloadForms {
         long layout = Objects.hashCode(components.get(TYPE));
         for (Map.Entry<String, @Nullable Object> component : components.entrySet()) {
             String name = component.getKey();
-            CanonicalValue form = of(component.getValue(), position.inside(name));
+            CanonicalValue form = field(type, name, component.getValue(), position);
             form.writeTo(encoder.text(name));
             layout += form.equals(CanonicalValue.ABSENT) ? 0 : (long) name.hashCode() * form.tag();
         }
@@ -301,6 +310,16 @@ final class PayloadForms {
             risks.add(new CollisionRisk.OmittedType(position.name(), layout, type.getName()));
         }
         return new CanonicalValue('O', encoder.toArray());
+    }
+
+    private CanonicalValue field(Class<?> owner, String name, @Nullable Object value, Position position) {
+        try {
+            return of(value, position.inside(name));
+        } catch (UnusableValueException.OfClass unusable) {
+            throw SupportedTypes.hidesFields(owner)
+                    ? new UnusableValueException.OfClass(CanonicalForms.rejectionMessage(owner))
+                    : unusable.inField(name);
+        }
     }
 
     private CanonicalValue sequence(Object array, Position position) {

@@ -8,7 +8,7 @@ import java.io.Serializable;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.support.types.JdkClasses;
 import io.idempotent.internal.support.types.JsonTree;
+import io.idempotent.internal.support.types.UnusableValueException;
 
 /** Checks at deployment whether values of a declared type can be used in a key or a payload. */
 final class SupportedTypes {
@@ -46,6 +47,41 @@ final class SupportedTypes {
 
     private SupportedTypes() {}
 
+    /**
+     * A type inside a payload's type.
+     *
+     * @param field the path of fields that a message names; empty for the payload itself and its elements
+     * @param shown the class that a message names: the type's own, or an enclosing one that {@linkplain #hidesFields
+     *     hides its fields}
+     */
+    record Nested(Type type, String field, Class<?> shown) {
+        Class<?> raw() {
+            return DeclaredTypes.raw(type);
+        }
+
+        private Nested element(Type inner) {
+            return at(field, inner);
+        }
+
+        private Nested member(String name, Type inner) {
+            return at(field.isEmpty() ? name : field + '.' + name, inner);
+        }
+
+        private Nested at(String path, Type inner) {
+            return hidesFields(shown)
+                    ? new Nested(inner, field, shown)
+                    : new Nested(inner, path, DeclaredTypes.raw(inner));
+        }
+    }
+
+    /** Returns whether the class belongs to a standard API, as {@code DataHandler} does, so users do not know its fields. */
+    static boolean hidesFields(Class<?> type) {
+        return matches(STANDARD, type)
+                && !type.isInterface()
+                && !XmlValues.isElement(type)
+                && !ContentFields.hasElements(type);
+    }
+
     static boolean isContainerObject(Class<?> type) {
         return DeclaredTypes.hierarchy(type).stream().anyMatch(each -> matches(OF_CONTAINER, each));
     }
@@ -56,6 +92,7 @@ final class SupportedTypes {
         return !isLeaf(type)
                 && !type.getPackageName().equals("jakarta.json")
                 && !isUpload(type)
+                && !XmlValues.isElement(type)
                 && (isContainerObject(type)
                         || matches(STANDARD, type)
                         || isOpenInterface(declared)
@@ -87,10 +124,10 @@ final class SupportedTypes {
     static Optional<String> problem(Type declared, boolean isKey) {
         if (!isKey) {
             return reachable(declared, SupportedTypes::inside).stream()
-                    .map(DeclaredTypes::raw)
-                    .filter(type -> !mayBePayload(type))
+                    .filter(nested -> !mayBePayload(nested.raw()))
                     .findFirst()
-                    .map(CanonicalForms::rejectionMessage);
+                    .map(nested -> UnusableValueException.aboutField(
+                            nested.field(), CanonicalForms.rejectionMessage(nested.shown())));
         }
         return mayBeKey(declared, MAX_DEPTH)
                 ? Optional.empty()
@@ -127,6 +164,9 @@ final class SupportedTypes {
         if (isScalar(inner) || isOpenInterface(inner)) {
             return true;
         }
+        if (XmlValues.isElement(type)) {
+            return depth > 0 && mayBeKey(XmlValues.valueType(inner), depth - 1);
+        }
         if (type.isSealed()) {
             return Arrays.stream(type.getPermittedSubclasses())
                     .anyMatch(variant ->
@@ -139,6 +179,7 @@ final class SupportedTypes {
 
     private static boolean mayBePayload(Class<?> type) {
         return isLeaf(type)
+                || XmlValues.isElement(type)
                 || type.isRecord()
                 || type.isArray()
                 || Collection.class.isAssignableFrom(type)
@@ -159,9 +200,9 @@ final class SupportedTypes {
      * Returns a class inside a payload type whose instances cannot be fingerprinted, if there is one. Such a class
      * causes only a warning, because calls may never pass an instance of it.
      */
-    static Optional<Class<?>> doubtful(Type declared) {
-        return classesIn(declared).stream()
-                .filter(type -> !mayBePayload(type) || isPlatformInterface(type))
+    static Optional<Nested> doubtful(Type declared) {
+        return reachable(declared, SupportedTypes::allInside).stream()
+                .filter(nested -> !mayBePayload(nested.raw()) || isPlatformInterface(nested.raw()))
                 .findFirst();
     }
 
@@ -184,8 +225,8 @@ final class SupportedTypes {
      * subclasses of sealed types.
      */
     static List<Class<?>> classesIn(Type declared) {
-        return reachable(declared, type -> Stream.concat(inside(type), furtherInside(type))).stream()
-                .<Class<?>>map(DeclaredTypes::raw)
+        return reachable(declared, SupportedTypes::allInside).stream()
+                .<Class<?>>map(Nested::raw)
                 .toList();
     }
 
@@ -193,29 +234,36 @@ final class SupportedTypes {
      * Returns the declared type and all types that are nested in it at any depth. The function {@code inside} returns
      * the types that are directly nested in one type.
      */
-    private static Set<Type> reachable(Type declared, Function<Type, Stream<Type>> inside) {
-        Set<Type> found = new LinkedHashSet<>();
-        collect(declared, inside, found);
-        return found;
+    private static Collection<Nested> reachable(Type declared, Function<Nested, Stream<Nested>> inside) {
+        Map<Type, Nested> found = new LinkedHashMap<>();
+        collect(new Nested(declared, "", DeclaredTypes.raw(declared)), inside, found);
+        return found.values();
     }
 
-    private static void collect(Type declared, Function<Type, Stream<Type>> inside, Set<Type> found) {
-        if (found.add(declared) && !isLeaf(DeclaredTypes.raw(declared))) {
-            inside.apply(declared).forEach(inner -> collect(inner, inside, found));
+    private static void collect(Nested outer, Function<Nested, Stream<Nested>> inside, Map<Type, Nested> found) {
+        if (found.putIfAbsent(outer.type(), outer) == null && !isLeaf(outer.raw())) {
+            inside.apply(outer).forEach(inner -> collect(inner, inside, found));
         }
     }
 
-    private static Stream<Type> inside(Type declared) {
-        Class<?> type = DeclaredTypes.raw(declared);
+    private static Stream<Nested> inside(Nested outer) {
+        Class<?> type = outer.raw();
         if (type.isArray() || List.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)) {
-            return Stream.of(DeclaredTypes.element(declared));
+            return Stream.of(outer.element(DeclaredTypes.element(outer.type())));
         }
         if (Set.class.isAssignableFrom(type)) {
-            return Stream.of(DeclaredTypes.resolved(Set.class.getTypeParameters()[0], declared));
+            return Stream.of(outer.element(DeclaredTypes.resolved(Set.class.getTypeParameters()[0], outer.type())));
         }
-        return PayloadClasses.types(declared).entrySet().stream()
+        if (XmlValues.isElement(type)) {
+            return Stream.of(outer.element(XmlValues.valueType(outer.type())));
+        }
+        return PayloadClasses.types(outer.type()).entrySet().stream()
                 .filter(field -> !PayloadClasses.transients(type).contains(field.getKey()))
-                .map(Map.Entry::getValue);
+                .map(field -> outer.member(field.getKey(), field.getValue()));
+    }
+
+    private static Stream<Nested> allInside(Nested outer) {
+        return Stream.concat(inside(outer), furtherInside(outer.type()).map(outer::element));
     }
 
     private static Stream<Type> furtherInside(Type declared) {
