@@ -16,12 +16,15 @@ import org.jspecify.annotations.Nullable;
  * <p>The exception rolls back the current transaction, and reaches the caller of an EJB unwrapped.
  */
 @ApplicationException(rollback = true)
-public class IdempotencyException extends RuntimeException {
+public class IdempotencyException extends RuntimeException implements Cloneable {
     private static final long serialVersionUID = 1L;
 
     private final String operation;
     private final Refusal refusal;
-    private final @Nullable Duration repeatAfter;
+    private volatile @Nullable Duration repeatAfter;
+
+    /** The cause as it was thrown. The superclass has the {@link PortableCause}, which is serialized in its place. */
+    private final transient @Nullable Throwable localCause;
 
     /**
      * Creates the exception.
@@ -82,7 +85,8 @@ public class IdempotencyException extends RuntimeException {
             @Nullable Duration repeatAfter,
             String message,
             @Nullable Throwable cause) {
-        super("Operation '" + operation + "': " + message, cause);
+        super("Operation '" + operation + "': " + message, PortableCause.of(cause));
+        this.localCause = cause;
         this.operation = operation;
         this.refusal = refusal;
         this.repeatAfter = repeatAfter;
@@ -149,6 +153,15 @@ public class IdempotencyException extends RuntimeException {
     }
 
     /**
+     * Returns the underlying failure. A remote client may lack its class, so serialization replaces it with an exception
+     * of the JDK that has its class name, message and stack trace. An {@code SQLException} also retains its codes.
+     */
+    @Override
+    public synchronized @Nullable Throwable getCause() {
+        return localCause != null ? localCause : super.getCause();
+    }
+
+    /**
      * Returns the name of the operation that was called.
      *
      * @return the operation's name
@@ -176,5 +189,35 @@ public class IdempotencyException extends RuntimeException {
     @Deprecated
     public final Optional<Duration> repeatAfter() {
         return Optional.ofNullable(repeatAfter);
+    }
+
+    /**
+     * Moves the retry delay out of its field if the serializer cannot write that field.
+     *
+     * @return this exception, or a copy that has an {@link IiopDelay}
+     */
+    Object writeReplace() {
+        Duration delay = repeatAfter;
+        if (delay == null || !IiopDelay.isNeeded()) {
+            return this;
+        }
+        try {
+            IdempotencyException copy = (IdempotencyException) super.clone();
+            copy.repeatAfter = null;
+            IiopDelay.addTo(copy, delay);
+            return copy;
+        } catch (CloneNotSupportedException impossible) {
+            throw new AssertionError(impossible);
+        }
+    }
+
+    /**
+     * Moves an {@link IiopDelay} back into its field.
+     *
+     * @return this exception
+     */
+    Object readResolve() {
+        IiopDelay.takeFrom(this).ifPresent(delay -> repeatAfter = delay);
+        return this;
     }
 }

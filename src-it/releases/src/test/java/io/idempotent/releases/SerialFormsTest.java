@@ -9,21 +9,26 @@ import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.ObjectStreamClass;
 import java.lang.reflect.Constructor;
+import java.net.ConnectException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Provider;
 import jakarta.interceptor.InvocationContext;
 
+import io.idempotent.IdempotencyException;
+import io.idempotent.OperationInProgressException;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.testing.Release;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -64,6 +69,64 @@ class SerialFormsTest {
     void rejectionWithAnInternalCause_isReadInBothDirections(String cause, String before, String now) throws Exception {
         assertIsRead(released.loadClass(INTERNAL + before + "." + cause), current);
         assertIsRead(current.loadClass(INTERNAL + now + "." + cause), released);
+    }
+
+    /** IIOP identifies a serial form by its fields, and by whether the class has {@code writeObject}. */
+    @Test
+    void rejection_keepsItsFields_andItsDelayInBothDirections() throws Exception {
+        String base = IdempotencyException.class.getName();
+        Object sent = sentTo(released, new OperationInProgressException("pay", Duration.ofMillis(1500)));
+        Object returned = sentTo(current, sent);
+
+        for (Object read : List.of(sent, returned)) {
+            assertThat(read.getClass().getMethod("retryAfter").invoke(read)).isEqualTo(Duration.ofMillis(1500));
+        }
+        assertThat(serialForm(current.loadClass(base))).isEqualTo(serialForm(released.loadClass(base)));
+        assertThat(current.loadClass(base).getDeclaredMethods())
+                .noneMatch(method -> method.getName().equals("writeObject"));
+    }
+
+    /** The clients cannot load this class, and its connection is not serializable. */
+    private static final class DriverException extends SQLException {
+        final Object connection = new Object();
+
+        DriverException() {
+            super("refused", "08001", 17, new ConnectException("no route"));
+        }
+    }
+
+    @Test
+    void causeThatTheClientCannotLoad_arrivesAsAnExceptionOfTheJdk() throws Exception {
+        DriverException cause = new DriverException();
+        Throwable rejection = new StoreUnavailableException("pay", Duration.ofSeconds(1), cause);
+
+        for (ClassLoader client : List.of(released, current)) {
+            assertThat(((Throwable) sentTo(client, rejection)).getCause())
+                    .isInstanceOfSatisfying(SQLException.class, read -> {
+                        assertThat(read.getMessage()).isEqualTo(cause.toString());
+                        assertThat(read.getSQLState()).isEqualTo("08001");
+                        assertThat(read.getErrorCode()).isEqualTo(17);
+                        assertThat(read.getStackTrace()).isEqualTo(cause.getStackTrace());
+                        assertThat(read.getCause()).isInstanceOf(ConnectException.class);
+                    });
+        }
+        assertThat(rejection.getCause()).isSameAs(cause);
+    }
+
+    @Test
+    void driverExceptionAnywhereInTheCause_leavesTheRejectionReadable() throws Exception {
+        SQLException chained = new SQLException("batch");
+        chained.setNextException(new DriverException());
+        Exception cyclic = new Exception("closing");
+        cyclic.addSuppressed(new DriverException());
+        cyclic.addSuppressed(new Exception(cyclic));
+        Exception nested = new StoreUnavailableException("inner", Duration.ofSeconds(1), new DriverException());
+
+        for (Exception cause : List.of(new IllegalStateException(new DriverException()), chained, cyclic, nested)) {
+            assertThat((Throwable) sentTo(released, new StoreUnavailableException("pay", Duration.ofSeconds(1), cause)))
+                    .cause()
+                    .hasMessageContaining(cause.getMessage());
+        }
     }
 
     private static void assertIsRead(Class<?> causeType, ClassLoader client) throws Exception {
