@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package orders;
+
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
+import jakarta.inject.Inject;
+
+import orders.contract.Order;
+
+/** Translates between a remote client and the bean, which has the transaction. Rejections pass through unchanged. */
+@Stateless
+@TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
+public class RemoteOrdersBean implements RemoteOrders {
+    @Inject
+    OrderDesk desk;
+
+    @Override
+    public long place(String requestId, String article, int quantity) throws OutOfStockException {
+        var order = new Order();
+        order.setArticle(article);
+        order.setQuantity(quantity);
+        return desk.place(requestId, order).getNumber();
+    }
+}
