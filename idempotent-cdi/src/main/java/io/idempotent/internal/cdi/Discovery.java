@@ -29,6 +29,7 @@ import jakarta.inject.Scope;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InterceptorBinding;
 
+import io.idempotent.IdempotentForm;
 import io.idempotent.internal.cdi.check.BeanClassCheck;
 import io.idempotent.internal.cdi.check.BeanMethod;
 import io.idempotent.internal.cdi.check.Components;
@@ -66,6 +67,7 @@ public class Discovery implements Extension {
                 IdempotencyRuntime.class,
                 HttpBridge.class,
                 RequestState.class,
+                IdempotentForm.class,
                 ContainerTransactions.class);
     }
 

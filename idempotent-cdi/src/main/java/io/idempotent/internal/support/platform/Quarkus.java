@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.support.platform;
 
+import java.lang.annotation.Annotation;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -32,6 +33,7 @@ public final class Quarkus {
     public static final String HEALTH_EXTENSION = "io.smallrye.health.SmallRyeHealthReporter";
 
     private static final String SCHEDULER = "io.quarkus.scheduler.Scheduler";
+    private static final String DEFAULT_BEAN = "io.quarkus.arc.DefaultBean";
 
     private Quarkus() {}
 
@@ -41,7 +43,16 @@ public final class Quarkus {
      */
     public static boolean isDefaultBean(Class<?> beanClass) {
         return Arrays.stream(beanClass.getAnnotations())
-                .anyMatch(annotation -> annotation.annotationType().getName().equals("io.quarkus.arc.DefaultBean"));
+                .anyMatch(annotation -> annotation.annotationType().getName().equals(DEFAULT_BEAN));
+    }
+
+    /** Returns the annotation {@code @DefaultBean}, or nothing outside Quarkus. */
+    public static Optional<Class<? extends Annotation>> defaultBeanAnnotation() {
+        try {
+            return Optional.of(Class.forName(DEFAULT_BEAN).asSubclass(Annotation.class));
+        } catch (ClassNotFoundException outsideQuarkus) {
+            return Optional.empty();
+        }
     }
 
     /**

@@ -26,7 +26,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Enterprise archives with one web module. */
+/** Enterprise archives in the layouts that applications use. */
 public final class Ear {
     private static final String SETTINGS = """
             idempotent.datasource=java:jboss/datasources/ExampleDS
@@ -72,6 +72,17 @@ public final class Ear {
                 .addClasses(classes);
         return Deployment.of(name, ShrinkWrap.create(EnterpriseArchive.class).addAsModules(web, ejbJar), "")
                 .war();
+    }
+
+    /** Returns an EAR with two WARs, each of which has its own copy of the library. The first has the EAR's name. */
+    public static Deployment withTwoCopies(String name) {
+        EnterpriseArchive ear = ShrinkWrap.create(EnterpriseArchive.class);
+        for (String module : List.of(name, name + "-second")) {
+            ear.addAsModule(ShrinkWrap.create(WebArchive.class, module + ".war")
+                    .merge(TestArchives.war(Libraries.own(), settingsWithoutRedis("java:comp/DefaultDataSource")))
+                    .addClass(OrderDesk.class));
+        }
+        return Deployment.of(name, ear, "api/orders");
     }
 
     /** A WAR with the {@link OrderDesk}, in which one of the library's two jars is that of release 1.2.0. */

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 import io.idempotent.it.archive.Applications;
+import io.idempotent.it.archive.Ear;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.DroppingServer;
 import io.idempotent.it.server.Http;
@@ -54,6 +55,20 @@ abstract class RedeploySuite extends ServerSuite {
             Eventually.pause(Duration.ofSeconds(5));
         }
         assertThat(remains()).matches(now -> now.isNoMoreThan(before), "no more than " + before);
+    }
+
+    /** Both copies have the named bean {@code IdempotentForm}. */
+    @Test
+    @Order(9)
+    @DisplayName("EAR with the library in two WARs")
+    void twoCopiesInAnEar() {
+        Deployment copies = Ear.withTwoCopies("copies");
+        server.deploy(copies);
+        Http http = new Http(server.address(copies));
+        String key = fresh();
+
+        assertSameResponse(http.keyed("orders", key, key), http.keyed("orders", key, key), 200);
+        server.undeploy(copies);
     }
 
     @Test

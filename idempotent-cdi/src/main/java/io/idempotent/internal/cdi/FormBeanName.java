@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.cdi;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Default;
+import jakarta.enterprise.inject.Produces;
+import jakarta.enterprise.inject.build.compatible.spi.BuildCompatibleExtension;
+import jakarta.enterprise.inject.build.compatible.spi.ClassConfig;
+import jakarta.enterprise.inject.build.compatible.spi.Enhancement;
+import jakarta.enterprise.inject.build.compatible.spi.SkipIfPortableExtensionPresent;
+import jakarta.enterprise.inject.spi.Annotated;
+import jakarta.enterprise.inject.spi.AnnotatedMember;
+import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.inject.spi.ProcessBeanAttributes;
+import jakarta.enterprise.inject.spi.WithAnnotations;
+import jakarta.inject.Named;
+
+import io.idempotent.IdempotentForm;
+import io.idempotent.internal.support.platform.Quarkus;
+
+/**
+ * Removes the name of {@link IdempotentForm} if another bean has it too, because an ambiguous name fails deployment.
+ * The other bean is the application's own, or belongs to a second copy of the library in an EAR.
+ *
+ * <p>The names are read from the annotations, because the container may report the other bean only when the library's
+ * bean can no longer be changed.
+ */
+public class FormBeanName implements Extension {
+    private static final String NAME = "idempotentForm";
+    /** These are the names of a class, a field and a getter from which CDI derives that name by default. */
+    private static final Set<String> JAVA_NAMES =
+            Set.of("IdempotentForm", NAME, "getIdempotentForm", "isIdempotentForm");
+
+    private final Set<Class<?>> declaringClasses = ConcurrentHashMap.newKeySet();
+
+    /** Creates the extension. Only the container calls this constructor. */
+    public FormBeanName() {
+        // The extension gets all its state from container events.
+    }
+
+    void recordDeclaration(@Observes @WithAnnotations(Named.class) ProcessAnnotatedType<?> found) {
+        AnnotatedType<?> type = found.getAnnotatedType();
+        if (hasTheName(type, type.getJavaClass().getSimpleName())
+                || type.getFields().stream().anyMatch(FormBeanName::producesTheName)
+                || type.getMethods().stream().anyMatch(FormBeanName::producesTheName)) {
+            declaringClasses.add(type.getJavaClass());
+        }
+    }
+
+    private static boolean producesTheName(AnnotatedMember<?> member) {
+        return member.isAnnotationPresent(Produces.class)
+                && hasTheName(member, member.getJavaMember().getName());
+    }
+
+    private static boolean hasTheName(Annotated declaration, String javaName) {
+        Named named = declaration.getAnnotation(Named.class);
+        if (named != null && !named.value().isEmpty()) {
+            return named.value().equals(NAME);
+        }
+        boolean hasNamedStereotype = declaration.getAnnotations().stream()
+                .anyMatch(annotation -> annotation.annotationType().isAnnotationPresent(Named.class));
+        return (named != null || hasNamedStereotype) && JAVA_NAMES.contains(javaName);
+    }
+
+    void removeAmbiguousName(@Observes ProcessBeanAttributes<?> found) {
+        // The classes are compared by name, because a server may load this extension from only one of the copies.
+        if (declaringClasses.size() > 1
+                && found.getAnnotated() instanceof AnnotatedType<?> type
+                && type.getJavaClass().getName().equals(IdempotentForm.class.getName())) {
+            found.configureBeanAttributes().name(null).qualifiers(Default.Literal.INSTANCE, Any.Literal.INSTANCE);
+        }
+    }
+
+    /** Has the same effect on Quarkus, which runs no portable extension. */
+    @SkipIfPortableExtensionPresent(FormBeanName.class)
+    public static class AtBuildTime implements BuildCompatibleExtension {
+        /** Makes the form a default bean, to which Quarkus prefers any other bean with the same name. */
+        @Enhancement(types = IdempotentForm.class)
+        public void makeDefaultBean(ClassConfig form) {
+            Quarkus.defaultBeanAnnotation().ifPresent(form::addAnnotation);
+        }
+    }
+}
