@@ -23,6 +23,23 @@ need_browser() {
   command -v chromium >/dev/null || from_debian chromium fonts-dejavu-core
 }
 
+# For the checks and tests of the browser client.
+need_node() {
+  node -e 'process.exit(parseInt(process.versions.node) >= 20 ? 0 : 1)' 2>/dev/null &&
+    command -v npm >/dev/null && return
+  [[ -x $tools/nodejs/bin/npm ]] || from_conda_forge nodejs 22 PATH || return
+  PATH=$tools/nodejs/bin:$PATH
+}
+
+# The driver of Firefox comes from conda-forge, because Debian has none.
+need_firefox_and_webkit() {
+  command -v firefox >/dev/null || from_debian firefox-esr || return
+  command -v WebKitWebDriver >/dev/null || from_debian webkit2gtk-driver || return
+  { command -v xvfb-run && command -v xauth; } >/dev/null || from_debian xvfb xauth || return
+  PATH=$PATH:$tools/geckodriver/bin
+  command -v geckodriver >/dev/null || from_conda_forge geckodriver 0 PATH
+}
+
 # These packages start no service.
 need_galera() {
   [[ -x /usr/sbin/mariadbd && -f /usr/lib/galera/libgalera_smm.so ]] || from_debian galera-4 mariadb-server-core

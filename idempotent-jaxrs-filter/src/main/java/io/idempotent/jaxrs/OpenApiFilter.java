@@ -80,8 +80,9 @@ public class OpenApiFilter implements OASFilter {
             return;
         }
         // Remove the operators' endpoints from the document, because only operators should know that they exist.
+        // Remove the browser client too, because the application may have its own mp.openapi.scan.exclude.classes.
         document.getPaths().getPathItems().keySet().stream()
-                .filter(path -> path.contains("/idempotent/{place}"))
+                .filter(path -> path.contains("/idempotent/{place}") || path.endsWith("/idempotent/{browserClient}"))
                 .toList()
                 .forEach(document.getPaths()::removePathItem);
         // Look for idempotent classes in the deployed archive before asking CDI, because some servers build the

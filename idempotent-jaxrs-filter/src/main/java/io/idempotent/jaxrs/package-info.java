@@ -7,7 +7,8 @@
  * and let the method run, replay its stored response or reject the request. {@link IdempotencyExceptionMapper} turns
  * rejections into problem documents. Applications adjust this with {@link RequestComparison}, {@link ReplayAuthorizer},
  * {@link RepeatableProvider} and {@link RejectionRenderer}. {@link TokenResource} issues tokens,
- * {@link RecordsResource} serves operators, and {@link OutgoingKey} sends keys with the application's own requests.
+ * {@link RecordsResource} serves operators, {@link BrowserClientResource} serves the browser client, and
+ * {@link OutgoingKey} sends keys with the application's own requests.
  *
  * <p>This package depends on {@code io.idempotent} and {@code io.idempotent.spi}, and never on the internal packages of
  * the core jar.

@@ -21,6 +21,8 @@ import org.eclipse.microprofile.openapi.models.PathItem;
 import org.eclipse.microprofile.openapi.models.media.Schema;
 import org.eclipse.microprofile.openapi.models.parameters.Parameter;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -182,9 +184,10 @@ class OpenApiFilterTest extends AbstractHttpTest {
         }
     }
 
-    @Test
-    void urlsForOperators_areNotShown() {
-        OpenAPI document = document("/api/idempotent/{place}{path}", post(operation()));
+    @ParameterizedTest
+    @ValueSource(strings = {"/api/idempotent/{place}{path}", "/api/idempotent/{browserClient}"})
+    void urlsOfTheConsoleAndTheBrowserClient_areNotShown(String path) {
+        OpenAPI document = document(path, post(operation()));
         filter(document);
 
         assertThat(document.getPaths().getPathItems()).isEmpty();

@@ -33,6 +33,7 @@ public class EarRoot implements Extension {
      * jar is visible.
      */
     public static final List<String> BEANS = Stream.of(
+                    "BrowserClientResource",
                     "CurrentRequest",
                     "IdempotencyExceptionMapper",
                     "IdempotencyFeature",

@@ -11,17 +11,19 @@ import org.eclipse.microprofile.config.spi.ConfigSourceProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Supplies the setting that enables the OpenAPI filter if this jar is in the root of an EAR. WildFly then lets a WAR
+ * Supplies the settings for OpenAPI if this jar is in the root of an EAR. WildFly then lets a WAR
  * see the jar's service files, but not its microprofile-config.properties.
  */
 @Workaround(product = "WildFly", versions = "39.0", test = "WildFlyIT#defaultEarLayout")
 public final class EarRootSettings implements ConfigSourceProvider {
-    /**
-     * The settings that enable the OpenAPI filter. They are a copy of this jar's
-     * {@code microprofile-config.properties}.
-     */
-    private static final Map<String, String> SETTINGS =
-            Map.of(ConfigSource.CONFIG_ORDINAL, "10", "mp.openapi.filter", "io.idempotent.jaxrs.OpenApiFilter");
+    /** These settings are a copy of this jar's {@code microprofile-config.properties}. */
+    private static final Map<String, String> SETTINGS = Map.of(
+            ConfigSource.CONFIG_ORDINAL,
+            "10",
+            "mp.openapi.filter",
+            "io.idempotent.jaxrs.OpenApiFilter",
+            "mp.openapi.scan.exclude.classes",
+            "io.idempotent.jaxrs.BrowserClientResource");
 
     /** Creates the provider. The service loader calls this constructor. */
     public EarRootSettings() {

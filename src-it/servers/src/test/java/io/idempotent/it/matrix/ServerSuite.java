@@ -24,6 +24,7 @@ import io.idempotent.it.archive.shop.Unused;
 import io.idempotent.it.archive.shop.UnusedInAJar;
 import io.idempotent.it.browser.Browser;
 import io.idempotent.it.browser.Console;
+import io.idempotent.it.server.BuildOutputs;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.ServerUnderTest;
@@ -225,6 +226,23 @@ public abstract class ServerSuite implements Reported {
                         .isEqualTo("string"));
         assertThat(operation.getJsonObject("responses")).containsKeys("409", "422");
         assertThat(paths.keySet()).noneMatch(name -> name.contains("/idempotent/{place}"));
+        assertThat(document).doesNotContainIgnoringCase("fetch-once", "browserClient", "browser client");
+    }
+
+    @Test
+    @Order(3)
+    @DisplayName("browser client")
+    void browserClient() {
+        String path = "idempotent/fetch-once.js";
+        HttpResponse<byte[]> script = http().getIfNoneMatch(path, "\"of-an-earlier-release\"");
+
+        assertThat(script.statusCode()).isEqualTo(200);
+        assertThat(BuildOutputs.program("../idempotent-jaxrs-filter/client/fetch-once.js"))
+                .hasBinaryContent(script.body());
+        assertThat(script.headers().firstValue("Content-Type").orElseThrow()).startsWith("text/javascript");
+        assertThat(script.headers().allValues("Cache-Control")).anyMatch(value -> value.contains("no-cache"));
+        String tag = script.headers().firstValue("ETag").orElseThrow();
+        assertThat(http().getIfNoneMatch(path, tag).statusCode()).isEqualTo(304);
     }
 
     /** Whatever the server calls them: two strangers with one key must not be one caller. */

@@ -118,6 +118,13 @@ public final class Http {
         return Long.parseLong(get("effects/" + key));
     }
 
+    public HttpResponse<byte[]> getIfNoneMatch(String path, String entityTag) {
+        return send(request(path)
+                .header("Accept", "*/*")
+                .header("If-None-Match", entityTag)
+                .GET());
+    }
+
     public String get(String path) {
         HttpResponse<byte[]> answer = send(request(path).GET());
         if (answer.statusCode() != 200) {

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+
+export interface FetchOnceOptions {
+  /** Names the form, or the button of one row. The default is the method and the URL without its query. */
+  action?: string | number | undefined;
+  /** Identifies who is logged in, because the server has separate keys for each user. */
+  user?: string | number | null | undefined;
+  /** Returns a key, for example from {@link fetchToken}. The default is a random key. */
+  newKey?: (() => string | PromiseLike<string>) | undefined;
+  /**
+   * Asks the user whether to risk a second request. The default is the browser's `confirm`. If the user declines, the
+   * call throws {@link AlreadySubmitted}, or returns the replay if the server has one for an equal request.
+   */
+  confirmNew?: (() => boolean | PromiseLike<boolean>) | undefined;
+  /** The header in which the server expects the key. The default is `Idempotency-Key`. */
+  keyHeader?: string | undefined;
+  /** The scope that {@link withKeyScope} has passed to its handler. */
+  scope?: KeyScope | undefined;
+}
+
+/**
+ * Works like `fetch`, but sends an idempotency key, and reuses that key until the outcome is known.
+ *
+ * @throws {AlreadySubmitted} if only a new key could run the request, and the user declines that
+ */
+export function fetchOnce(
+  resource: RequestInfo | URL,
+  init?: RequestInit,
+  options?: FetchOnceOptions,
+): Promise<Response>;
+
+/** Fetches a one-time token. If the server issues none, the error has the response's `status`. */
+export function fetchToken(url: RequestInfo | URL, init?: RequestInit): Promise<string>;
+
+/**
+ * Runs the handler of a click that sends several requests, and returns its result. Requests with the option `scope`
+ * retain their keys until the handler has returned and all of them have succeeded. So after a failure, the next click
+ * gets replays of the requests that have already run.
+ *
+ * @param name names the button, and must be the same for each of its clicks
+ */
+export function withKeyScope<T>(name: string, handler: (scope: KeyScope) => T | PromiseLike<T>): Promise<T>;
+
+/**
+ * Does for Angular's `HttpClient` what {@link fetchOnce} does for `fetch`. Let your last interceptor return
+ * `new Observable(interceptOnce(request, next))`.
+ */
+export function interceptOnce<R extends AngularRequest<R>, E>(
+  request: R,
+  next: (request: R) => Subscribable<E>,
+  options?: FetchOnceOptions,
+): (subscriber: Observer<E>) => () => void;
+
+/** The user has chosen not to send a new request. */
+export class AlreadySubmitted extends Error {}
+
+declare const opaque: unique symbol;
+
+/** Ties requests to one call of {@link withKeyScope}. */
+export interface KeyScope {
+  readonly [opaque]: true;
+}
+
+/** The parts of Angular's `HttpRequest` that the client uses. */
+interface AngularRequest<R> {
+  readonly method: string;
+  readonly urlWithParams: string;
+  serializeBody(): BodyInit | null;
+  clone(update: { setHeaders: Record<string, string> }): R;
+}
+
+interface Subscribable<E> {
+  subscribe(observer: Observer<E>): { unsubscribe(): void };
+}
+
+interface Observer<E> {
+  next(event: E): void;
+  error(failure: unknown): void;
+  complete(): void;
+}

@@ -1,0 +1,520 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+
+// The browser client of Idempotent for Jakarta EE. The file fetch-once.d.ts documents its exports.
+
+/** @import * as Api from "./fetch-once.js" */
+/** @import { AngularResponse, Call, KeySlot, Reply, StoredKey, Transport, Turn } from "./internal.js" */
+
+const DOUBLE_CLICK_MILLIS = 500;
+// After this time, an equal request may be a new order instead of a retry.
+const RETRY_MILLIS = 15 * 60_000;
+const MAY_HAVE_SUCCEEDED = "Your earlier request may have succeeded. Send this as a new request anyway?";
+const HAS_SUCCEEDED = "You have sent the same request before, and it has succeeded. Send it a second time?";
+// After these problems, a retry with the same key can still learn the outcome.
+const UNFINISHED = ["in-progress", "in-doubt", "lease-lost"];
+// After these problems, only a new key can run the request, although an earlier try may have succeeded.
+const SPENT = ["key-reused", "already-done", "answer-gone", "failed", "token-expired", "token-invalid"];
+// This is the value of Angular's HttpEventType.Response.
+const ANGULAR_RESPONSE = 4;
+
+/** @type {Map<string, Turn<unknown>>} */
+const latestTurns = new Map();
+/** @type {Map<string, ScopeKeys>} */
+const activeScopes = new Map();
+/** @type {Record<string, string> | undefined} */
+let openedStorage;
+
+export class AlreadySubmitted extends Error {
+  name = "AlreadySubmitted";
+  message = "Your earlier request may have succeeded. Check that before you send another.";
+}
+
+/** @type {typeof Api.fetchOnce} */
+export async function fetchOnce(resource, init, options = {}) {
+  if (Object(init).scope instanceof Click || options instanceof Click) {
+    throw new TypeError("Pass the scope as in fetchOnce(url, init, { scope }).");
+  }
+  const request = new Request(resource, init);
+  if (request.mode === "no-cors") throw new TypeError('The mode "no-cors" drops the key. Use "cors".');
+  const reply = await submit(fetchTransport(request, init?.body), options);
+  return reply.response.clone();
+}
+
+/** @type {typeof Api.fetchToken} */
+export async function fetchToken(url, init) {
+  const request = new Request(url, { ...init, method: "POST" });
+  const response = await fetchWithHeader(request, "X-Requested-With", "fetch");
+  if (!response.ok) throw Object.assign(new Error("The server issued no token."), { status: response.status });
+  return (await response.json()).token;
+}
+
+/** @type {typeof Api.withKeyScope} */
+export async function withKeyScope(name, handler) {
+  if (typeof name !== "string" || typeof handler !== "function") {
+    throw new TypeError('Pass a name and a function, as in withKeyScope("checkout", async (scope) => { ... }).');
+  }
+  const click = new Click(activeScopes.get(name) ?? new ScopeKeys(name));
+  let hasReturned = false;
+  try {
+    const result = await handler(/** @type {Click & Api.KeyScope} */ (click));
+    hasReturned = true;
+    return result;
+  } finally {
+    await click.finish(hasReturned);
+  }
+}
+
+/** @type {typeof Api.interceptOnce} */
+export function interceptOnce(request, next, options = {}) {
+  return (subscriber) => {
+    const subscription = new AbortController();
+    const { signal } = subscription;
+    const body = request.serializeBody();
+    const plain = new Request(request.urlWithParams, { method: request.method, body, signal });
+
+    /** @type {Transport<AngularResponse>["send"]} */
+    const send = async (header, key) => {
+      signal.throwIfAborted();
+      const outcome = await new Promise((resolve, reject) => {
+        const events = next(request.clone({ setHeaders: { [header]: key } })).subscribe({
+          next: (event) => (Object(event).type === ANGULAR_RESPONSE ? resolve(event) : subscriber.next(event)),
+          error: (failure) => (Object(failure).status >= 400 ? resolve(failure) : reject(failure)),
+          complete: () => reject(new TypeError("There is no response. Call interceptOnce in the last interceptor.")),
+        });
+        signal.addEventListener("abort", () => {
+          events.unsubscribe();
+          reject(signal.reason);
+        });
+      });
+      return angularReply(outcome, plain.url);
+    };
+
+    submit({ request: plain, content: contentOf(plain, body), send }, options)
+      .then(({ response }) => {
+        if (!response.ok) throw response;
+        subscriber.next(/** @type {never} */ (response));
+        subscriber.complete();
+      })
+      .catch((failure) => subscriber.error(failure));
+    // A page that has unsubscribed never sees the response, so the abort must leave the key for its retry.
+    return () => subscription.abort();
+  };
+}
+
+// The protocol: which key a request gets, and when that key is forgotten.
+
+/** @type {<R>(transport: Transport<R>, options: Api.FetchOnceOptions) => Promise<Reply<R>>} */
+async function submit(transport, options) {
+  const { action, scope, confirmNew, user = null, newKey = randomKey, keyHeader = "Idempotency-Key" } = options;
+  const ask = async (/** @type {string} */ question) => (confirmNew ? confirmNew() : confirm(question));
+  const call = { ...transport, user, newKey, keyHeader, ask };
+  if (scope instanceof Click) return scope.submit(call, action);
+  if (scope !== undefined) throw new TypeError("The option scope must be the argument of withKeyScope's handler.");
+  return takeTurn(call, slotOfAction(action ?? endpointOf(call.request)));
+}
+
+/**
+ * The calls of one slot take turns.
+ *
+ * @template R
+ * @param {Call<R>} call
+ * @param {KeySlot} slot
+ */
+async function takeTurn(call, slot) {
+  const previous = /** @type {Turn<R> | undefined} */ (latestTurns.get(slot.name));
+  const turn = { call, hasEnded: false, reply: previous ? sendAfter(previous, call, slot) : send(call, slot) };
+  latestTurns.set(slot.name, turn);
+
+  let reply;
+  try {
+    reply = await turn.reply;
+    return reply;
+  } finally {
+    turn.hasEnded = true;
+    const forget = () => latestTurns.get(slot.name) === turn && latestTurns.delete(slot.name);
+    // A success can arrive between the two halves of a double click. A failure may be retried at once.
+    if (reply?.response.ok) setTimeout(forget, DOUBLE_CLICK_MILLIS);
+    else forget();
+  }
+}
+
+/**
+ * Waits for the previous call, and shares its response if the two requests are equal.
+ *
+ * @type {<R>(previous: Turn<R>, call: Call<R>, slot: KeySlot) => Promise<Reply<R>>}
+ */
+async function sendAfter(previous, call, slot) {
+  const overlaps = !previous.hasEnded;
+  let reply;
+  try {
+    reply = await previous.reply;
+  } catch (failure) {
+    if (previous.call.request.signal.aborted && !(failure instanceof AlreadySubmitted)) return send(call, slot);
+    throw failure;
+  }
+  const [before, now] = await Promise.all([previous.call.content, call.content]);
+  const isComparable = before !== null && now !== null;
+  if (isComparable && before === now && previous.call.user === call.user) return reply;
+  // A user who has changed the request before its confirmation came may have meant a correction.
+  const isClearlyNew = isComparable && !overlaps;
+  return reply.response.ok && !isClearlyNew ? askAndSendAsNew(call, slot) : send(call, slot);
+}
+
+/** @type {<R>(call: Call<R>, slot: KeySlot) => Promise<Reply<R>>} */
+async function send(call, slot) {
+  const earlier = slot.read();
+  if (!earlier) return slot.mayBeEdit ? askAndSendAsNew(call, slot) : sendAsNew(call, slot);
+  return earlier.user === call.user ? retry(call, slot, earlier) : askAndSendAsNew(call, slot);
+}
+
+/** @type {typeof send} */
+async function askAndSendAsNew(call, slot) {
+  if (!(await call.ask(MAY_HAVE_SUCCEEDED))) throw new AlreadySubmitted();
+  return sendAsNew(call, slot);
+}
+
+/** @type {typeof send} */
+async function sendAsNew(call, slot) {
+  const key = await call.newKey();
+  if (!key) throw new TypeError("newKey must return a key.");
+  slot.write({ key, user: call.user, retryUntil: Date.now() + RETRY_MILLIS });
+
+  const reply = await call.send(call.keyHeader, key);
+  if (reply.response.ok) slot.confirm();
+  else if (!isSpent(reply) && (isReplay(reply) || !isUnfinished(reply))) slot.write(null);
+  return reply;
+}
+
+/** @type {<R>(call: Call<R>, slot: KeySlot, earlier: StoredKey) => Promise<Reply<R>>} */
+async function retry(call, slot, { key, retryUntil = 0 }) {
+  const reply = await call.send(call.keyHeader, key);
+  if (reply.response.ok) {
+    const mayBeNewOrder = isReplay(reply) && Date.now() > retryUntil;
+    if (mayBeNewOrder && (await call.ask(HAS_SUCCEEDED))) return sendAsNew(call, slot);
+    // The request may have timed out during the question. The page then shows a failure, so the key must stay.
+    call.request.signal.throwIfAborted();
+    slot.confirm();
+    return reply;
+  }
+  if (isSpent(reply)) return askAndSendAsNew(call, slot);
+  // The rejection of a retry, such as 401, says nothing about the earlier try, unless it is a replay.
+  if (isReplay(reply)) slot.write(null);
+  return reply;
+}
+
+/** @param {Reply<unknown>} reply */
+function isReplay({ response }) {
+  return response.headers.has("Idempotent-Replayed");
+}
+
+/** @param {Reply<unknown>} failure */
+function isSpent(failure) {
+  return isReplay(failure) ? failure.response.status >= 500 : SPENT.includes(failure.code);
+}
+
+/** @param {Reply<unknown>} failure */
+function isUnfinished({ response: { status, headers }, code }) {
+  return status >= 500 || status === 408 || headers.has("Retry-After") || UNFINISHED.includes(code);
+}
+
+/** Unlike crypto.randomUUID, this also works on a page without HTTPS. */
+function randomKey() {
+  const bytes = crypto.getRandomValues(new Uint8Array(16));
+  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
+}
+
+// Scopes: the keys of several requests, which are forgotten together.
+
+/** One run of a scope's handler. It gives each request the slot that the same request had in earlier clicks. */
+class Click {
+  /** @type {Map<string, "running" | "succeeded" | "failed">} */
+  #outcomes = new Map();
+  /** @type {Map<string, Promise<boolean>>} */
+  #answers = new Map();
+  /** @type {Promise<unknown>[]} */
+  #replies = [];
+  #isFinished = false;
+  #keys;
+  #earlierIds;
+
+  /** @param {ScopeKeys} keys */
+  constructor(keys) {
+    this.#keys = keys;
+    this.#earlierIds = keys.storedIds();
+    keys.enter();
+  }
+
+  /** @type {<R>(call: Call<R>, action: Api.FetchOnceOptions["action"]) => Promise<Reply<R>>} */
+  submit(call, action) {
+    if (this.#isFinished) throw new TypeError("The scope has ended. Let its handler await each request.");
+    const reply = this.#send({ ...call, ask: (question) => this.#askOnce(call, question) }, action);
+    this.#replies.push(reply);
+    return reply;
+  }
+
+  /** @param {boolean} hasReturned is false if the handler has thrown */
+  async finish(hasReturned) {
+    this.#isFinished = true;
+    await Promise.allSettled(this.#replies);
+    const ids = [...this.#outcomes.keys()];
+    const failed = ids.filter((id) => this.#outcomes.get(id) === "failed");
+    const isDecided = hasReturned && failed.every((id) => this.#keys.isRejected(id));
+    // A handler that has sent nothing, for example because its form is invalid, says nothing about earlier clicks.
+    if (ids.length > 0) {
+      if (!isDecided) this.#keys.save();
+      else if (failed.length === 0) this.#keys.end(ids);
+      // The handler has either given up or ignored a rejection, so only the user knows what the next click means.
+      else this.#keys.askBeforeReplays();
+    }
+    this.#keys.leave();
+  }
+
+  /** @type {Click["submit"]} */
+  async #send(call, action) {
+    const content = await call.content;
+    const endpoint = `${endpointOf(call.request)} `;
+    const id = this.#freeId(action ?? endpoint + checksum(content ?? ""));
+    const isRecognized = action !== undefined || (content !== null && this.#keys.isRejected(id));
+    // A new request may be the edited form of an earlier one that this click has not sent.
+    const mayBeEdit =
+      !isRecognized && this.#earlierIds.some((other) => other.startsWith(endpoint) && !this.#outcomes.has(other));
+
+    this.#outcomes.set(id, "running");
+    let reply;
+    try {
+      reply = await takeTurn(call, { ...this.#keys.slot(id), mayBeEdit });
+      return reply;
+    } finally {
+      this.#outcomes.set(id, reply?.response.ok ? "succeeded" : "failed");
+    }
+  }
+
+  /**
+   * Numbers the equal requests of this click, because each of them is intended. Only the retry of a failed request
+   * gets that request's number.
+   *
+   * @param {string | number} name
+   */
+  #freeId(name) {
+    for (let number = 1; ; number++) {
+      const id = `${name} ${number}`;
+      if (!this.#outcomes.has(id) || this.#outcomes.get(id) === "failed") return id;
+    }
+  }
+
+  /** @type {(call: Call<unknown>, question: string) => Promise<boolean>} */
+  #askOnce(call, question) {
+    const answer = this.#answers.get(question) ?? call.ask(question);
+    this.#answers.set(question, answer);
+    return answer;
+  }
+}
+
+/** The keys of one scope. They stay in memory for as long as the second half of a double click can need them. */
+class ScopeKeys {
+  /** @type {Map<string, StoredKey | null>} The value is null if the request was rejected. */
+  #keys;
+  #name;
+  #item;
+  #clicks = 0;
+  #timer = 0;
+
+  /** @param {string} name */
+  constructor(name) {
+    this.#name = name;
+    this.#item = `fetchOnceScope ${name}`;
+    this.#keys = new Map(readItem(this.#item));
+  }
+
+  enter() {
+    this.#clicks++;
+    clearTimeout(this.#timer);
+    activeScopes.set(this.#name, this);
+  }
+
+  leave() {
+    this.#clicks--;
+    if (this.#clicks === 0) this.#timer = setTimeout(() => activeScopes.delete(this.#name), DOUBLE_CLICK_MILLIS);
+  }
+
+  /** @type {(id: string) => KeySlot} */
+  slot(id) {
+    return {
+      name: JSON.stringify([this.#name, id]),
+      read: () => this.#keys.get(id) ?? null,
+      write: (key) => {
+        this.#keys.set(id, key);
+        this.save();
+      },
+      confirm() {
+        // The key stays until the scope ends.
+      },
+    };
+  }
+
+  /** Returns the ids of the requests that may have run since the scope last ended. */
+  storedIds() {
+    return readItem(this.#item) ? [...this.#keys.keys()].filter((id) => !this.isRejected(id)) : [];
+  }
+
+  /** @param {string} id */
+  isRejected(id) {
+    return this.#keys.get(id) === null;
+  }
+
+  save() {
+    writeItem(this.#item, [...this.#keys]);
+  }
+
+  askBeforeReplays() {
+    for (const key of this.#keys.values()) {
+      if (key) key.retryUntil = 0;
+    }
+    this.save();
+  }
+
+  /** @param {string[]} ids identify the requests of the click that has succeeded */
+  end(ids) {
+    writeItem(this.#item, null);
+    if (this.#clicks === 1) this.#keys = new Map([...this.#keys].filter(([id]) => ids.includes(id)));
+  }
+}
+
+// Storage. Later versions must read these items, because a tab can outlive an upgrade.
+
+/** @type {(action: string | number) => KeySlot} */
+function slotOfAction(action) {
+  const name = `fetchOnce ${action}`;
+  return {
+    name,
+    read: () => readItem(name),
+    write: (key) => writeItem(name, key),
+    confirm: () => writeItem(name, null),
+  };
+}
+
+/** @param {string} name */
+function readItem(name) {
+  return JSON.parse(storage()[name] ?? "null");
+}
+
+/** @type {(name: string, value: object | null) => void} */
+function writeItem(name, value) {
+  if (value) storage()[name] = JSON.stringify(value);
+  else delete storage()[name];
+}
+
+/** Opens the storage at the first request, so that a server that renders pages can import this module. */
+function storage() {
+  if (openedStorage) return openedStorage;
+  try {
+    sessionStorage.getItem("fetchOnce");
+    openedStorage = sessionStorage;
+  } catch {
+    console.warn("fetchOnce has no sessionStorage, so a retry after a reload counts as a new request.");
+    openedStorage = {};
+  }
+  return openedStorage;
+}
+
+// Requests and responses.
+
+/** @type {(request: Request, body: unknown) => Transport<Response>} */
+function fetchTransport(request, body) {
+  return {
+    request,
+    content: contentOf(request, body),
+    async send(header, key) {
+      const response = await fetchWithHeader(request, header, key);
+      // This also reads the body of a success, so that the key stays if the connection breaks halfway.
+      return { response, code: problemCode(await response.clone().text()) };
+    },
+  };
+}
+
+/** @type {(request: Request, name: string, value: string) => Promise<Response>} */
+function fetchWithHeader(request, name, value) {
+  const copy = request.clone();
+  copy.headers.set(name, value);
+  // The referrer and its policy must be passed again, because fetch resets them if it gets any option.
+  const { signal, referrer, referrerPolicy } = request;
+  // A redirect to a login page would end in 200, and so look like a success.
+  return fetch(copy, { redirect: "error", signal, referrer, referrerPolicy });
+}
+
+/** @type {(response: AngularResponse, url: string) => Promise<Reply<AngularResponse>>} */
+async function angularReply(response, url) {
+  // Angular follows redirects, so only the response's URL shows one.
+  if (response.url && new Request(response.url).url.split("#")[0] !== url.split("#")[0]) {
+    throw new TypeError(
+      "The response is from another URL. Do not redirect this request, and call interceptOnce in the last interceptor.",
+    );
+  }
+  // The body of an error has the type that the request's responseType names.
+  const { error } = response;
+  const isUnparsed = typeof error === "string" || error instanceof Blob || error instanceof ArrayBuffer;
+  return { response, code: isUnparsed ? problemCode(await new Response(error).text()) : (error?.code ?? "") };
+}
+
+/** @type {(body: string) => string} */
+function problemCode(body) {
+  try {
+    return JSON.parse(body).code ?? "";
+  } catch {
+    return "";
+  }
+}
+
+/** @param {Request} request */
+function endpointOf(request) {
+  return `${request.method} ${request.url.split(/[?#]/)[0]}`;
+}
+
+/**
+ * Returns a string that is equal for equal requests, or null if the browser cannot read the body.
+ *
+ * @type {(request: Request, body: unknown) => Promise<string | null>}
+ */
+async function contentOf(request, body) {
+  try {
+    // WebKit cannot read a request whose FormData has a Blob, but it can read the form's entries.
+    const parts = body instanceof FormData ? [...body].map(contentOfEntry) : [contentOfBody(request)];
+    return [request.method, request.url, ...(await Promise.all(parts))].join(" ");
+  } catch {
+    return null;
+  }
+}
+
+/** @param {[string, FormDataEntryValue]} entry */
+async function contentOfEntry([name, value]) {
+  if (typeof value === "string") return JSON.stringify([name, value]);
+  return JSON.stringify([name, value.name, value.type, value.size]) + (await bytesAsString(value));
+}
+
+/**
+ * Omits the random boundary between the parts of a multipart body.
+ *
+ * @param {Request} request
+ */
+async function contentOfBody(request) {
+  const boundary = request.headers.get("Content-Type")?.split("boundary=")[1];
+  const body = await bytesAsString(request.clone());
+  return boundary ? body.replaceAll(boundary, "") : body;
+}
+
+/** @param {Blob | Request} source */
+async function bytesAsString(source) {
+  return new TextDecoder("latin1").decode(await source.arrayBuffer());
+}
+
+/**
+ * Returns the FNV-1a hash, so that no request is stored. The server detects a collision as a reused key.
+ *
+ * @param {string} content
+ */
+function checksum(content) {
+  let hash = 0x811c9dc5;
+  for (let index = 0; index < content.length; index++) hash = Math.imul(hash ^ content.charCodeAt(index), 0x01000193);
+  return (hash >>> 0).toString(16);
+}

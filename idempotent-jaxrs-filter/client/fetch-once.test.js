@@ -1,0 +1,239 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+
+// Tests the client's rules with a manual clock. FormsIT runs the client in three browsers against a real server.
+
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { afterEach, beforeEach, mock, test } from "node:test";
+
+const ORDERS = "https://shop.example/orders";
+const SECOND = 1000;
+const HOUR = 3600 * SECOND;
+
+let client;
+let orders;
+let records;
+// The next request with such a body gets this status, or loses its response if the value is "lost".
+let faults;
+let userAgrees;
+
+async function serve(resource, init) {
+  const request = new Request(resource, init);
+  const key = request.headers.get("Idempotency-Key");
+  const body = await request.text();
+  const fault = faults[body];
+  delete faults[body];
+  if (typeof fault === "number") return new Response(null, { status: fault });
+  const isReplay = records.has(key);
+  if (isReplay && records.get(key) !== body) return Response.json({ code: "key-reused" }, { status: 422 });
+  if (!isReplay) orders.push(body);
+  records.set(key, body);
+  if (fault === "lost") throw new TypeError("The response is lost.");
+  return new Response(body, { status: 201, headers: isReplay ? { "Idempotent-Replayed": "true" } : {} });
+}
+
+async function loadPage() {
+  client = await import(`./fetch-once.js?${randomUUID()}`);
+}
+
+function post(body, options) {
+  return client.fetchOnce(ORDERS, { method: "POST", body }, options);
+}
+
+async function order(body, options) {
+  if (!(await post(body, options)).ok) throw new Error("The order has failed.");
+}
+
+const HANDLERS = {
+  async sequential(items, scope) {
+    for (const item of items) await order(item, { scope });
+  },
+  async "with actions"(items, scope) {
+    for (const item of items) await order(item, { scope, action: item.toLowerCase() });
+  },
+  parallel: (items, scope) => Promise.all([...items].map((item) => order(item, { scope }))),
+  "catching its errors": (items, scope) => HANDLERS.sequential(items, scope).catch(() => {}),
+  "without await": (items, scope) => void HANDLERS.parallel(items, scope).catch(() => {}),
+};
+
+/** Orders each letter with a request of its own, and returns the error, if any. A capital is an edited request. */
+function checkout(items, handler = HANDLERS.sequential) {
+  return client.withKeyScope("checkout", (scope) => handler(items, scope)).catch((error) => error);
+}
+
+function assertOutcome(items, questions) {
+  assert.deepEqual([orders.toSorted().join(""), confirm.mock.callCount()], [items, questions]);
+}
+
+beforeEach(async () => {
+  orders = [];
+  records = new Map();
+  faults = {};
+  userAgrees = false;
+  globalThis.fetch = mock.fn(serve);
+  globalThis.confirm = mock.fn(() => userAgrees);
+  globalThis.sessionStorage = Object.create({ getItem() {} });
+  mock.timers.enable({ apis: ["setTimeout", "Date"], now: HOUR });
+  await loadPage();
+});
+
+afterEach(() => mock.reset());
+
+test("the exports are the promised ones", () => {
+  assert.equal(Object.keys(client).join(), "AlreadySubmitted,fetchOnce,fetchToken,interceptOnce,withKeyScope");
+});
+
+for (const [kind, handler] of Object.entries(HANDLERS)) {
+  const click = (items) => checkout(items, handler);
+
+  for (const fault of ["lost", 503]) {
+    test(`scope, ${kind}, ${fault}: a retry repeats nothing, and a second checkout runs`, async () => {
+      faults = { b: fault };
+      await click("abc");
+      await loadPage();
+      await click("abc");
+      assertOutcome("abc", 0);
+      assert.deepEqual(Object.keys(sessionStorage), []);
+      mock.timers.tick(SECOND);
+      await click("abc");
+      assertOutcome("aabbcc", 0);
+    });
+  }
+
+  test(`scope, ${kind}: a double click counts once, but equal requests of one click all count`, async () => {
+    await Promise.all([click("aab"), click("aab")]);
+    await click("aab");
+    assertOutcome("aab", 0);
+  });
+
+  test(`scope, ${kind}: different checkouts in quick succession all run`, async () => {
+    for (const items of ["ab", "cd", "ab"]) {
+      await click(items);
+      mock.timers.tick(300);
+    }
+    assertOutcome("aabbcd", 0);
+  });
+
+  test(`scope, ${kind}: an edit of a request that has run needs the user's consent`, async () => {
+    faults = { b: "lost" };
+    await click("ab");
+    await click("Ab");
+    assertOutcome("ab", 1);
+    userAgrees = true;
+    await click("Ab");
+    assertOutcome("Aab", 2);
+  });
+
+  for (const agrees of [false, true]) {
+    test(`scope, ${kind}: hours later, the user is asked once, and answers ${agrees}`, async () => {
+      faults = { c: 503 };
+      await click("abc");
+      mock.timers.tick(HOUR);
+      userAgrees = agrees;
+      await click("abc");
+      assertOutcome(agrees ? "aabbc" : "abc", 1);
+    });
+  }
+}
+
+for (const [next, expected] of Object.entries({ cb: "bc", abc: "abc", bcA: "Abc" })) {
+  test(`scope: after a rejection of a, the basket ${next} repeats nothing`, async () => {
+    faults = { a: 409 };
+    await checkout("abc", HANDLERS.parallel);
+    mock.timers.tick(SECOND);
+    await checkout(next);
+    assertOutcome(expected, 0);
+  });
+}
+
+test("scope: if the handler returns despite a rejection, the next click asks", async () => {
+  faults = { b: 409 };
+  await checkout("ab", HANDLERS["catching its errors"]);
+  mock.timers.tick(SECOND);
+  await checkout("ab");
+  assertOutcome("ab", 1);
+});
+
+test("scope: the handler's own retry has the same key, and ends the scope", async () => {
+  faults = { a: "lost" };
+  await client.withKeyScope("checkout", (scope) => order("a", { scope }).catch(() => order("a", { scope })));
+  assertOutcome("a", 0);
+  assert.deepEqual(Object.keys(sessionStorage), []);
+});
+
+test("scope: neither a handler that throws nor one that sends nothing ends it", async () => {
+  const failure = new Error("The next page is missing.");
+  const failing = (items, scope) => HANDLERS.sequential(items, scope).then(() => Promise.reject(failure));
+  assert.equal(await checkout("ab", failing), failure);
+  await checkout("");
+  await loadPage();
+  await checkout("ab");
+  assertOutcome("ab", 0);
+});
+
+test("scope: a wrong call names its remedy, and sends nothing", async () => {
+  const ended = await client.withKeyScope("checkout", (scope) => scope);
+  await assert.rejects(post("a", { scope: ended }), /await each request/);
+  await assert.rejects(post("a", { scope: "checkout" }), /argument of withKeyScope/);
+  await assert.rejects(post("a", ended), /Pass the scope as in/);
+  await assert.rejects(client.fetchOnce(ORDERS, { method: "POST", body: "a", scope: ended }), /Pass the scope as in/);
+  await assert.rejects(client.withKeyScope(order), /Pass a name/);
+  assertOutcome("", 0);
+});
+
+test("an old key that has never run needs no question", async () => {
+  faults = { a: 503 };
+  await post("a");
+  mock.timers.tick(HOUR);
+  await order("a");
+  assertOutcome("a", 0);
+});
+
+test("a failed retry does not make an old key young", async () => {
+  faults = { a: "lost" };
+  await assert.rejects(post("a"));
+  mock.timers.tick(HOUR);
+  faults = { a: 503 };
+  await post("a");
+  userAgrees = true;
+  await order("a");
+  assertOutcome("aa", 1);
+});
+
+test("a timeout during the question leaves the key", async () => {
+  faults = { a: "lost" };
+  await assert.rejects(post("a"));
+  mock.timers.tick(HOUR);
+  const timeout = new AbortController();
+  const init = { method: "POST", body: "a", signal: timeout.signal };
+  await assert.rejects(client.fetchOnce(ORDERS, init, { confirmNew: () => timeout.abort() }));
+  await order("a");
+  assertOutcome("a", 1);
+});
+
+test("requests that cannot be compared need the user's consent", async () => {
+  mock.method(Request.prototype, "arrayBuffer", () => Promise.reject(new Error("The body is unreadable.")));
+  await order("a");
+  await assert.rejects(post("a"), client.AlreadySubmitted);
+  assertOutcome("a", 1);
+});
+
+test("the request's properties reach fetch", async () => {
+  const init = {
+    method: "PUT",
+    cache: "no-store",
+    credentials: "include",
+    keepalive: true,
+    mode: "same-origin",
+    referrer: "",
+    referrerPolicy: "no-referrer",
+  };
+  await client.fetchOnce(ORDERS, init, { action: 1 });
+  await client.fetchOnce(new Request(ORDERS, init), {}, { action: 2 });
+  assert.equal(fetch.mock.callCount(), 2);
+  for (const call of fetch.mock.calls) {
+    const sent = new Request(...call.arguments);
+    for (const [name, value] of Object.entries(init)) assert.equal(sent[name], value, name);
+  }
+});

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs;
+
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
+import jakarta.ws.rs.core.Response;
+
+import io.idempotent.jaxrs.fixtures.RunningServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The browser client's URL leaves an application's own resources and authentication as they are. */
+@Tag("slow")
+class BrowserClientResourceTest {
+    private static final String SCRIPT = "idempotent/fetch-once.js";
+
+    @Path("{any:.*}")
+    public static class CatchAll {
+        @GET
+        public String get() {
+            return "catch-all";
+        }
+    }
+
+    @Path("idempotent")
+    public static class Neighbour {
+        @GET
+        @Path("{name}")
+        public String get() {
+            return "neighbour";
+        }
+    }
+
+    @Path(SCRIPT)
+    public static class OwnCopy {
+        @GET
+        public String get() {
+            return "own copy";
+        }
+    }
+
+    public static class Authentication implements ContainerRequestFilter {
+        @Override
+        public void filter(ContainerRequestContext request) {
+            if (!request.getUriInfo().getQueryParameters().containsKey("user")) {
+                request.abortWith(Response.status(401).build());
+            }
+        }
+    }
+
+    @Test
+    void otherUrls_reachTheApplication_andItsAuthenticationApplies() throws Exception {
+        try (RunningServer server =
+                RunningServer.of(BrowserClientResource.class, CatchAll.class, Neighbour.class, Authentication.class)) {
+            assertThat(server.get(SCRIPT).statusCode()).isEqualTo(401);
+            assertThat(server.get(SCRIPT + "?user=bob").body()).contains("function fetchOnce");
+            assertThat(server.get(SCRIPT + "on?user=bob").body()).isEqualTo("neighbour");
+            assertThat(server.get("fetch-once.js?user=bob").body()).isEqualTo("catch-all");
+        }
+    }
+
+    @Test
+    void applicationsResourceAtTheSameUrl_takesPrecedence() throws Exception {
+        try (RunningServer server = RunningServer.of(BrowserClientResource.class, OwnCopy.class)) {
+            assertThat(server.get(SCRIPT).body()).isEqualTo("own copy");
+        }
+    }
+
+    @Test
+    void applicationThatDoesNotListTheResource_servesThatUrlItself() throws Exception {
+        try (RunningServer server = RunningServer.of(CatchAll.class)) {
+            assertThat(server.get(SCRIPT).body()).isEqualTo("catch-all");
+        }
+    }
+}
