@@ -1,4 +1,4 @@
-import { AlreadySubmitted, fetchOnce } from "./fetch-once.js";
+import { AlreadySubmitted, fetchOnce } from "./api/idempotent/fetch-once.js";
 
 async function pay(to, amount) {
   const request = {

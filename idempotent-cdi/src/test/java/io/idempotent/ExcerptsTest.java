@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ExcerptsTest {
     private static final Pattern EXCERPT = Pattern.compile(
-            "]\\(([^):#\\s]+\\.(?:java|js|properties|xml|x?html|sql))\\):\\s+```\\w+\\R(.*?)^```$",
+            "]\\(([^):#\\s]+\\.(?:java|js|ts|properties|xml|x?html|sql))\\):\\s+```\\w+\\R(.*?)^```$",
             Pattern.MULTILINE | Pattern.DOTALL);
     private static final Pattern STRING = Pattern.compile("\"[^\"\\n]*\"");
     private static final Pattern ANNOTATION = Pattern.compile("@Idempotent\\(([^)]*)\\)");

@@ -3,12 +3,12 @@
 package shop;
 
 import java.math.BigDecimal;
-import java.util.UUID;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 
+import io.idempotent.IdempotentForm;
 import io.idempotent.KeyReusedException;
 import io.idempotent.OperationInProgressException;
 
@@ -19,16 +19,19 @@ public class Checkout {
     @Inject
     Orders orders;
 
-    private String formId = UUID.randomUUID().toString(); // a submitted form replaces it
+    @Inject
+    IdempotentForm form;
+
     private String article;
     private BigDecimal amount;
     private String message;
 
     public String submit() {
         try {
-            return "placed?faces-redirect=true&confirmation=" + orders.place(formId, new Orders.Form(article, amount));
+            long order = orders.place(form.submittedId(), new Orders.Form(article, amount));
+            return "placed?faces-redirect=true&confirmation=" + order;
         } catch (KeyReusedException changed) {
-            formId = UUID.randomUUID().toString();
+            form.renew();
             message = "This form was already submitted with other values. Submit it again to place a second order.";
         } catch (OperationInProgressException running) {
             message = "Not confirmed yet. Submit this form again to get your confirmation.";
@@ -48,14 +51,6 @@ public class Checkout {
             message = rejected.getMessage();
         }
         return null;
-    }
-
-    public String getFormId() {
-        return formId;
-    }
-
-    public void setFormId(String formId) {
-        this.formId = formId;
     }
 
     public String getArticle() {

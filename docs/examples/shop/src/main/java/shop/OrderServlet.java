@@ -4,7 +4,6 @@ package shop;
 
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.util.UUID;
 
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
@@ -12,6 +11,7 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
+import io.idempotent.IdempotentForm;
 import io.idempotent.KeyReusedException;
 import io.idempotent.OperationInProgressException;
 
@@ -21,26 +21,30 @@ public class OrderServlet extends HttpServlet {
     @Inject
     Orders orders;
 
+    @Inject
+    IdempotentForm form;
+
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        showForm(response, 200, UUID.randomUUID(), "");
+        showForm(response, 200, "");
     }
 
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        UUID formId = UUID.fromString(request.getParameter("formId"));
+        form.setHiddenField(request.getParameter("formId"));
         try {
-            var form = new Orders.Form(request.getParameter("article"), new BigDecimal(request.getParameter("amount")));
-            response.sendRedirect("placed.xhtml?confirmation=" + orders.place(formId.toString(), form));
+            var values =
+                    new Orders.Form(request.getParameter("article"), new BigDecimal(request.getParameter("amount")));
+            response.sendRedirect("placed.xhtml?confirmation=" + orders.place(form.submittedId(), values));
         } catch (NumberFormatException invalid) {
-            showForm(response, 400, formId, "The amount must be a number.");
+            showForm(response, 400, "The amount must be a number.");
         } catch (OutOfStockException rejected) {
-            showForm(response, 409, formId, rejected.getMessage());
+            showForm(response, 409, rejected.getMessage());
         } catch (KeyReusedException changed) {
+            form.renew();
             showForm(
                     response,
                     422,
-                    UUID.randomUUID(),
                     "That form was already submitted with other values. This one places a second order.");
         } catch (OperationInProgressException running) {
             response.sendError(409, "Not confirmed yet. Reload this page to get your confirmation.");
@@ -48,8 +52,7 @@ public class OrderServlet extends HttpServlet {
     }
 
     /** A POST to the form's own URL would remove it from the browser's cache, and Back would then load a new id. */
-    private static void showForm(HttpServletResponse response, int status, UUID formId, String message)
-            throws IOException {
+    private void showForm(HttpServletResponse response, int status, String message) throws IOException {
         response.setStatus(status);
         response.setContentType("text/html");
         response.getWriter().printf("""
@@ -57,6 +60,6 @@ public class OrderServlet extends HttpServlet {
                   <input type="hidden" name="formId" value="%s">
                   <input name="article" required> <input name="amount" required> <input type="submit" value="Order">
                   <p>%s</p>
-                </form>""", formId, message);
+                </form>""", form.getHiddenField(), message);
     }
 }

@@ -3,8 +3,11 @@
 package shop;
 
 import java.math.BigDecimal;
+import java.util.List;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Event;
+import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
@@ -22,6 +25,12 @@ public class Orders {
     @PersistenceContext
     EntityManager entities;
 
+    @Inject
+    Basket basket;
+
+    @Inject
+    Event<Basket.Ordered> ordered;
+
     /** The key is the id of a form that the server has rendered. */
     @Transactional
     @Idempotent(
@@ -32,6 +41,18 @@ public class Orders {
             waitLimit = "20s")
     public long place(String formId, Form form) {
         return book(form);
+    }
+
+    /** The basket is no payload, because it is already empty when a resubmission arrives. */
+    @Transactional
+    @Idempotent(name = "order-basket", key = "#{formId}", whenInProgress = WhenInProgress.WAIT, waitLimit = "20s")
+    public long placeBasket(String formId) {
+        List<String> articles = basket.getArticles();
+        if (articles.isEmpty()) {
+            throw new EmptyBasketException();
+        }
+        ordered.fire(new Basket.Ordered(articles));
+        return book(new Form(String.join(", ", articles), BigDecimal.ONE));
     }
 
     /** The key is the customer and the form's content, for five seconds. */

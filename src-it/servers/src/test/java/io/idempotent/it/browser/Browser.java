@@ -46,7 +46,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * One page in Chromium without a window, driven through the DevTools protocol. Chromium is found on the path, or named by the
  * system property {@code browser}.
  */
-public final class Browser implements AutoCloseable {
+public final class Browser implements ScriptedPage {
     static final String MISSING = "No Chromium on the path; -Dbrowser=... names one";
 
     /** Chrome comes first, since Ubuntu's AppArmor allows only its sandbox. */
@@ -163,6 +163,12 @@ public final class Browser implements AutoCloseable {
         await(condition);
     }
 
+    @Override
+    public void load(URI address) {
+        value("window.isLeft = true");
+        open(address, "!window.isLeft && document.readyState === 'complete'");
+    }
+
     /** The value of an expression in the page's own language. */
     public JsonValue value(String expression) {
         JsonObject answer = send(
@@ -174,7 +180,7 @@ public final class Browser implements AutoCloseable {
         return answer.getJsonObject("result").getOrDefault("value", JsonValue.NULL);
     }
 
-    /** The same where it is a string. */
+    @Override
     public String text(String expression) {
         return value(expression) instanceof JsonString text ? text.getString() : "";
     }

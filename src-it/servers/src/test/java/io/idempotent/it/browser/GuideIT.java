@@ -151,11 +151,12 @@ class GuideIT extends WithBrowser {
         WebArchive war = libraries
                 .addTo(ShrinkWrap.create(WebArchive.class))
                 .addAsResource(new StringAsset(settings), TestArchives.SETTINGS)
-                .addAsResource(new StringAsset(String.join("", blocks("html", pages))), "order.html")
-                .addAsResource(
-                        new StringAsset(Page.source("docs/examples/shop/src/main/webapp/fetch-once.js")),
-                        "fetch-once.js");
-        compile(blocks("java", pages)).forEach(type -> war.addAsResource(type.toFile(), "shop/" + type.getFileName()));
+                .addAsResource(new StringAsset(String.join("", blocks("html", pages))), "order.html");
+        // A block without a package is an excerpt of an example.
+        List<String> sources = blocks("java", pages).stream()
+                .filter(block -> block.startsWith("package "))
+                .toList();
+        compile(sources).forEach(type -> war.addAsResource(type.toFile(), "shop/" + type.getFileName()));
         return TestArchives.write(war, project.resolve("shop.war"));
     }
 

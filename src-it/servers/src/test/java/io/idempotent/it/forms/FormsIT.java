@@ -4,19 +4,21 @@ package io.idempotent.it.forms;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.it.browser.Browser;
+import io.idempotent.it.browser.WebDriverPage;
 import io.idempotent.testing.Page;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -58,17 +60,74 @@ class FormsIT {
         assertThat(shop.log().lines()).noneMatch(line -> line.contains("IDEMPOTENT-78"));
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void eachIntendedRequestOfAJsonPage_isOneRow(JsonSituation situation) {
-        shop.query("DELETE FROM booking RETURNING id");
-        try (JsonPage page = new JsonPage(browser, shop)) {
-            situation.steps.accept(page);
-            shop.awaitEndOfOrders();
-
-            assertThat(shop.query("SELECT id FROM booking")).hasSize(situation.rows);
-            assertThat(page.questions()).isEqualTo(situation.questions);
+    @Nested
+    class InChromium extends BrowserClientContract {
+        InChromium() {
+            super(shop, browser::newTab);
         }
+    }
+
+    @Nested
+    class InFirefox extends BrowserClientContract {
+        InFirefox() {
+            super(shop, WebDriverPage::inFirefox);
+        }
+    }
+
+    @Nested
+    class InWebKit extends BrowserClientContract {
+        InWebKit() {
+            super(shop, WebDriverPage::inWebKit);
+        }
+    }
+
+    @Test
+    void basket_isOrderedOnce_andAnOldFormLeavesTheNextBasketAlone() {
+        shop.query("DELETE FROM booking RETURNING id");
+        try (Visit visit = new Visit(browser, Form.FACES_WITH_ID, shop)) {
+            Tab first = visit.openForm().visit("basket.xhtml").click("add:tea").visit("basket.xhtml");
+            first.click().confirms("tea").back(1).click().confirms("tea");
+
+            Tab second = visit.openForm()
+                    .visit("basket.xhtml")
+                    .click()
+                    .shows("basket is empty")
+                    .click("add:milk");
+            first.back(1).click().confirms("tea");
+            second.click().confirms("milk");
+        }
+        assertThat(shop.query("SELECT orderno FROM booking ORDER BY id")).containsExactly("tea", "milk");
+    }
+
+    /** The first redirect destroys the view's bean while the other submissions are running. */
+    @Test
+    void burstOnAViewScopedPage_getsOneConfirmation() {
+        shop.query("DELETE FROM booking RETURNING id");
+        try (Visit visit = new Visit(browser, Form.FACES_WITH_ID, shop)) {
+            Tab tab = visit.openForm().visit("basket.xhtml").click("add:tea");
+            String responses = tab.browser().text("""
+                    (async () => {
+                      const form = document.forms.order;
+                      const body = new URLSearchParams(new FormData(form, form["order:submit"]));
+                      const submit = async () => (await fetch(form.action, { method: "POST", body })).url;
+                      return (await Promise.all(Array.from({ length: 20 }, submit))).join("\\n");
+                    })()""");
+
+            List<String> orders = shop.query("SELECT id FROM booking");
+            assertThat(orders).hasSize(1);
+            assertThat(responses.lines()).hasSize(20).allMatch(url -> url.endsWith("confirmation=" + orders.get(0)));
+        }
+    }
+
+    @Test
+    void formWithoutItsId_failsWithARemedy() {
+        shop.query("DELETE FROM booking RETURNING id");
+        try (Visit visit = new Visit(browser, Form.FACES_WITH_ID, shop)) {
+            Tab tab = visit.openForm().enter("tea");
+            tab.browser().value("document.getElementById('order:formId').remove()");
+            tab.click().shows("no valid form id");
+        }
+        assertThat(shop.query("SELECT id FROM booking")).isEmpty();
     }
 
     @Test
@@ -98,7 +157,7 @@ class FormsIT {
     void guide_hasTheShopsPageAndScript() throws IOException {
         String page = Files.readString(RunningShop.SOURCES.resolve("webapp/order.html"));
         String script =
-                Files.readString(RunningShop.SOURCES.resolve("webapp/order.js")).replace("./", "./orders/");
+                Files.readString(RunningShop.SOURCES.resolve("webapp/order.js")).replace("api/", "");
 
         assertThat(Page.of("tasks/browser.md").blocks("html"))
                 .singleElement()

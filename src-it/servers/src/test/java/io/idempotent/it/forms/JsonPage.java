@@ -2,12 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.forms;
 
-import java.net.URI;
-import java.util.Map;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.UUID;
 
-import io.idempotent.it.browser.Browser;
-import io.idempotent.testing.Loopback;
+import io.idempotent.it.browser.ScriptedPage;
+import io.idempotent.testing.Eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,9 +15,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 final class JsonPage implements AutoCloseable {
     /** The function {@code post} returns the status and whether it is a replay, or the name of the error. */
     private static final String HELPERS = """
-            import("./fetch-once.js").then((module) => {
+            import(origin + "/shop/api/idempotent/fetch-once.js").then((module) => {
               Object.assign(window, module, { questions: 0, agrees: false });
               window.confirm = () => { questions++; return agrees; };
+              window.outcome = (promise) => promise.then(() => "paid", (error) => error.status || error.name);
+              window.transfer = (to, amount = 5) => ({ to, amount });
               window.post = (url, init, options) => fetchOnce(url, { method: "POST", ...init }, options).then(
                 (response) => response.status + (response.headers.has("Idempotent-Replayed") ? " replayed" : ""),
                 (error) => error.name);
@@ -30,63 +32,53 @@ final class JsonPage implements AutoCloseable {
 
     final RunningShop shop;
     final Network network;
-    private final Browser browser;
-    private final Tab tab;
+    private final ScriptedPage browser;
     private final String user = UUID.randomUUID().toString();
 
-    JsonPage(Browser window, RunningShop shop) {
+    JsonPage(ScriptedPage browser, RunningShop shop) {
         this.shop = shop;
+        this.browser = browser;
         network = new Network(shop.port());
-        browser = window.newTab();
-        browser.send("Network.clearBrowserCookies", Map.of());
-        tab = new Tab(browser, Form.TOKEN_PAGE, network, shop).logIn(user).visit("transfers.html");
-        run(HELPERS);
+        logIn().reload().run("sessionStorage.clear()");
     }
 
     JsonPage run(String script) {
-        browser.value(script);
+        browser.text(script);
         return this;
     }
 
     JsonPage reload() {
-        tab.reload();
+        browser.load(network.address("transfers.html"));
         return run(HELPERS);
     }
 
-    /** Loads the page again, in a browser that this script has changed. */
-    JsonPage reloadAfter(String script) {
-        browser.send("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
-        return reload();
-    }
-
-    /** Loads the page from the server's own port, while its requests still go to the port of the network. */
+    /** Loads the page from another port, while its requests still go to the port of the network. */
     JsonPage moveToAnotherOrigin() {
-        String origin = "http://" + Loopback.HOST + ":" + shop.port();
-        network.trustedOrigin = origin;
-        browser.open(
-                URI.create(origin + "/shop/transfers.html"),
-                "origin === '" + origin + "' && document.readyState === 'complete'");
-        return run(HELPERS)
-                .run("document.head.appendChild(document.createElement('base')).href = '" + network.address("") + "'");
+        try (Network other = new Network(shop.port())) {
+            other.addedHeaders = network.addedHeaders;
+            browser.load(other.address("transfers.html"));
+            run(HELPERS).run("sessionStorage.clear()");
+        }
+        network.trustedOrigin = browser.text("origin");
+        return run("document.head.appendChild(document.createElement('base')).href = '" + network.address("") + "'");
     }
 
     JsonPage logIn() {
-        tab.logIn(user);
-        return this;
+        String credentials = Base64.getEncoder().encodeToString((user + ":secret").getBytes(StandardCharsets.UTF_8));
+        return sendHeaders("Authorization: Basic " + credentials + "\r\n");
     }
 
     JsonPage logOut() {
-        browser.send("Network.clearBrowserCookies", Map.of());
-        return sendHeaders(Map.of());
+        return sendHeaders("");
     }
 
     /** Until the next login, every request gets this status. */
     JsonPage rejectWith(int status) {
-        return sendHeaders(Map.of("X-Reject", String.valueOf(status)));
+        return sendHeaders("X-Reject: " + status + "\r\n");
     }
 
-    private JsonPage sendHeaders(Map<String, String> headers) {
-        browser.send("Network.setExtraHTTPHeaders", Map.of("headers", headers));
+    private JsonPage sendHeaders(String lines) {
+        network.addedHeaders = lines;
         return this;
     }
 
@@ -102,7 +94,7 @@ final class JsonPage implements AutoCloseable {
 
     JsonPage shows(String row, String message) {
         String output = "document.querySelector('#" + row + " output').value";
-        browser.await(output + " !== 'Sending'");
+        Eventually.holds(RunningShop.TIMEOUT, () -> !browser.text(output).equals("Sending"));
         assertThat(browser.text(output)).contains(message);
         return this;
     }
@@ -119,8 +111,12 @@ final class JsonPage implements AutoCloseable {
     }
 
     JsonPage callAndLoseResponse(String call) {
+        return callAndLoseResponse(call, "TypeError");
+    }
+
+    JsonPage callAndLoseResponse(String call, String error) {
         network.losesResponses = true;
-        call(call, "TypeError");
+        call(call, error);
         network.losesResponses = false;
         return this;
     }
@@ -141,13 +137,16 @@ final class JsonPage implements AutoCloseable {
         return run("new Promise((resolve) => setTimeout(resolve, 1000))");
     }
 
+    JsonPage letHoursPass() {
+        return run("{ const now = Date.now; Date.now = () => now() + 6 * 3600_000; }");
+    }
+
     int questions() {
         return Integer.parseInt(browser.text("String(questions)"));
     }
 
     @Override
     public void close() {
-        browser.close();
         network.close();
     }
 }

@@ -8,6 +8,8 @@ import java.util.concurrent.CountDownLatch;
 import io.idempotent.testing.Eventually;
 import org.assertj.core.api.ThrowingConsumer;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 /** What happens on a page that calls {@code fetchOnce}, how many rows that must leave, and how often the user is asked. */
 enum JsonSituation {
     DOUBLE_CLICK(1, 0, page -> page.click("bob", "bob").shows("bob", "Paid.")),
@@ -154,14 +156,48 @@ enum JsonSituation {
     NO_SESSION_STORAGE(
             1,
             0,
-            page -> page.reloadAfter("Object.defineProperty(window, 'sessionStorage', {get() { throw Error(); }})")
+            page -> page.run("void Object.defineProperty(window, 'sessionStorage', {get() { throw Error(); }})")
                     .payAndLoseResponse("bob")
                     .pay("bob", "earlier click")),
     NO_FUNCTIONS_THAT_NEED_HTTPS(
             1,
             0,
-            page -> page.reloadAfter("delete Crypto.prototype.randomUUID; delete Crypto.prototype.subtle")
+            page -> page.run("delete Crypto.prototype.randomUUID; delete Crypto.prototype.subtle")
                     .pay("bob", "Paid.")),
+    SAME_PAYMENT_HOURS_AFTER_A_LOST_RESPONSE(
+            2,
+            1,
+            page -> page.payAndLoseResponse("bob")
+                    .letHoursPass()
+                    .agreeToANewRequest()
+                    .pay("bob", "Paid.")),
+    RETRY_HOURS_AFTER_A_LOST_RESPONSE(
+            1, 1, page -> page.payAndLoseResponse("bob").letHoursPass().pay("bob", "earlier click")),
+    /** The user is asked, because the age of such a key is unknown. */
+    KEY_THAT_THE_COPY_OF_1_5_0_HAS_STORED(1, 1, page -> {
+        page.run("""
+                sessionStorage[`fetchOnce POST ${origin}/shop/api/any`] = '{"key":"0123456789abcdef","user":null}';
+                fetch("api/any", {method: "POST", headers: {"Idempotency-Key": "0123456789abcdef"}})""");
+        page.call("post('api/any')", "201 replayed");
+    }),
+    OWN_KEY_HEADER(1, 0, page -> {
+        String call = """
+                post("api/accounts/bob/deposits",
+                    {headers: {"Content-Type": "application/json"}, body: '{"amount": 5}'},
+                    {keyHeader: "X-Idempotency-Key"})""";
+        page.callAndLoseResponse(call).call(call, "204 replayed");
+    }),
+    REFERRER_POLICY(2, 0, page -> {
+        page.call("post('api/any', {body: 'a'})", "201");
+        assertThat(page.network.lastOrder).contains("Referer:");
+        page.call("post('api/any', {body: 'b', referrerPolicy: 'no-referrer'})", "201");
+        assertThat(page.network.lastOrder).doesNotContain("Referer:");
+    }),
+    /** WebKit cannot compare these requests, and so asks. The other browsers share the response. */
+    FILE_IN_A_REQUEST_OBJECT(1, 0, page -> {
+        String call = "post(new Request('api/any', {method: 'POST', body: upload(1)}), {}, {confirmNew: () => false})";
+        page.call(call + ", ['201', 'AlreadySubmitted'].includes(await " + call + ")", "201", "true");
+    }),
     NO_CORS_MODE(0, 0, page -> page.call("post('api/any', {mode: 'no-cors'})", "TypeError")),
     NO_KEY(0, 0, page -> page.call("post('api/any', {}, {newKey() {}})", "TypeError"));
 

@@ -24,6 +24,15 @@ final class Network implements AutoCloseable {
     final AtomicInteger respondedOrders = new AtomicInteger();
     volatile CountDownLatch responses = new CountDownLatch(0);
     volatile boolean losesResponses;
+    /** While {@link #losesResponses} is set, the responses to this many of the first orders still arrive. */
+    volatile int sparedOrders;
+
+    /** The network adds these header lines to each request, because only Chromium lets a test add them. */
+    volatile String addedHeaders = "";
+
+    /** The start of the last order's request, with its headers. */
+    volatile String lastOrder = "";
+
     volatile boolean exposesHeaders = true;
     /** The shop sees this origin as the one that its CORS filter trusts. */
     volatile String trustedOrigin = SHOP;
@@ -60,9 +69,11 @@ final class Network implements AutoCloseable {
                 secondClick.await();
             } else if (line.startsWith("POST ") && !line.contains("/token")) {
                 awaitsResponseToOrder = true;
+                lastOrder = new String(bytes, StandardCharsets.ISO_8859_1);
                 sentOrders.incrementAndGet();
             }
-            return replace(bytes, "Origin: " + trustedOrigin, "Origin: " + SHOP);
+            byte[] extended = replace(bytes, " HTTP/1.1\r\n", " HTTP/1.1\r\n" + addedHeaders);
+            return replace(extended, "Origin: " + trustedOrigin, "Origin: " + SHOP);
         }
 
         @Override
@@ -70,9 +81,9 @@ final class Network implements AutoCloseable {
             byte[] bytes = FaultProxy.chunk(server);
             if (awaitsResponseToOrder) {
                 awaitsResponseToOrder = false;
-                respondedOrders.incrementAndGet();
+                int number = respondedOrders.incrementAndGet();
                 responses.await();
-                if (losesResponses) {
+                if (losesResponses && number > sparedOrders) {
                     throw new FaultProxy.Reset();
                 }
             }

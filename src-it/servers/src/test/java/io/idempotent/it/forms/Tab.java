@@ -78,6 +78,16 @@ record Tab(Browser browser, Form form, Network network, RunningShop shop) {
         return browser.text(ARTICLE + ".value").isEmpty();
     }
 
+    /** Gives this answer whenever the page asks whether to send a new request. */
+    Tab answer(boolean agrees) {
+        browser.value("void (window.confirm = () => " + agrees + ")");
+        return this;
+    }
+
+    Tab click(String id) {
+        return navigate(() -> browser.value("document.getElementById('" + id + "').click()"));
+    }
+
     Tab click() {
         return beginClick().awaitResponse();
     }

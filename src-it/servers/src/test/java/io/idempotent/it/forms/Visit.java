@@ -74,7 +74,7 @@ final class Visit implements AutoCloseable {
         network.responses.countDown();
         tab.awaitResponse().confirms("tea");
         if (form.hasScript()) {
-            tab.click().shows("Already ordered");
+            assertThat(tab.click().isEmpty()).isTrue();
         }
     }
 
@@ -155,15 +155,23 @@ final class Visit implements AutoCloseable {
     void lostResponseAndDifferentOrder() {
         Tab tab = backToForm(afterLostResponse());
         if (form.key != Form.Key.CONTENT) {
-            tab.enter("milk").click().shows("already submitted");
+            tab.answer(false)
+                    .enter("milk")
+                    .click()
+                    .shows("already submitted|may have succeeded")
+                    .answer(true);
         }
         tab.order("milk");
     }
 
     void lostResponseAndLogin() {
-        Tab tab = openFormBeforeLogin().loseResponse("tea").logIn(user).retry();
+        Tab tab = openFormBeforeLogin()
+                .loseResponse("tea")
+                .logIn(user)
+                .answer(false)
+                .retry();
         if (form.hasScript()) {
-            tab.shows("Check your orders");
+            tab.shows("may have succeeded");
         } else {
             tab.confirms("tea");
         }
@@ -188,8 +196,8 @@ final class Visit implements AutoCloseable {
     private void resubmit(Tab tab) {
         if (!form.hasScript()) {
             tab.order("tea");
-        } else if (!tab.isEmpty()) {
-            tab.click().shows("Already ordered");
+        } else {
+            assertThat(tab.click().isEmpty()).isTrue();
         }
     }
 
@@ -223,7 +231,7 @@ final class Visit implements AutoCloseable {
                   for (let taken = 0; taken < 10; taken++) await fetch("api/idempotent/token", request);
                 })()""");
         if (form.hasScript()) {
-            tab.enter("tea").click().shows("Not ordered .error 429");
+            tab.enter("tea").click().shows("issued no token");
             assertThat(shop.query("SELECT id FROM booking")).isEmpty();
             // Another user has tokens left, as this one will in a minute.
             user = "other-" + user;

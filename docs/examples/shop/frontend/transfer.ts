@@ -1,0 +1,4 @@
+export interface Transfer {
+  to: string;
+  amount: number;
+}
