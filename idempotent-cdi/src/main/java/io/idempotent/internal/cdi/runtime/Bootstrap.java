@@ -38,6 +38,7 @@ import io.idempotent.internal.store.datasource.DatasourceStatus;
 import io.idempotent.internal.store.datasource.Datasources;
 import io.idempotent.internal.support.background.Background;
 import io.idempotent.internal.support.background.DaemonThreads;
+import io.idempotent.internal.support.platform.NamingContext;
 import io.idempotent.internal.support.platform.PersistenceUnits;
 import io.idempotent.internal.support.platform.PlatformCheck;
 import io.idempotent.internal.support.platform.Quarkus;
@@ -212,8 +213,10 @@ public record Bootstrap(
         problems.addAll(operations.prepare(inUse));
         failDeployment(problems);
         TenantResolverCheck.ofTokens(server, operations.byName().values()).ifPresent(findings::warn);
-        return Optional.of(
-                assembled(application, entryPoints, settings, stores, operations, findings, telemetry, resources));
+        // A late start happens in a call, whose user the background work must not inherit.
+        NamingContext naming = isNeeded ? NamingContext.NONE : NamingContext.capture(server);
+        return Optional.of(assembled(
+                application, entryPoints, settings, stores, operations, findings, telemetry, naming, resources));
     }
 
     /** Creates the components of a deployment that has passed its checks, and starts their background work. */
@@ -225,6 +228,7 @@ public record Bootstrap(
             Operations operations,
             Findings findings,
             Optional<Telemetry> telemetry,
+            NamingContext naming,
             List<AutoCloseable> resources) {
         CdiLookup server = application.server();
         Renewals renewals = Renewals.started(System::nanoTime, DaemonThreads.of(server, "renewals"));
@@ -233,8 +237,8 @@ public record Bootstrap(
         // Resources are closed in list order, so the background executor is closed before the lease renewals and the
         // stores. Its tasks use the stores, and need their leases renewed until they end.
         Background background = databases.orElse(null) instanceof DatabasePerTenant
-                ? Background.unbounded(server)
-                : Background.of(server);
+                ? Background.unbounded(server, naming)
+                : Background.of(server, naming);
         resources.add(0, background);
 
         StartupReport report = new StartupReport(application, settings, stores, operations);

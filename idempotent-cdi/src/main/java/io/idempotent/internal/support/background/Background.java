@@ -22,6 +22,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 import io.idempotent.internal.support.platform.GlassFishExecutor;
+import io.idempotent.internal.support.platform.NamingContext;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.ServerLookup;
@@ -29,9 +30,9 @@ import io.idempotent.internal.support.settings.Warnings;
 
 /**
  * Runs the library's background tasks. A task can call application code, such as a reconciler, an observer or a
- * callback that waits for a result. Tasks therefore run on the server's managed threads if there are any, because those
- * can resolve the application's JNDI names. The library's own scheduler triggers the tasks, because the server's
- * managed scheduler may have only one thread for all jobs of an application.
+ * callback that waits for a result. Tasks therefore run on the server's managed threads if there are any. Periodic
+ * tasks and reconcilers also get the application's {@link NamingContext}. The library's own scheduler triggers the
+ * tasks, because the server's managed scheduler may have only one thread for all jobs of an application.
  */
 public final class Background implements AutoCloseable {
     private static final String MANAGED = "java:comp/DefaultManagedExecutorService";
@@ -45,6 +46,7 @@ public final class Background implements AutoCloseable {
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
     private final ScheduledThreadPoolExecutor scheduler;
+    private final NamingContext naming;
     private final ExecutorService own;
     private final HandOffs ends;
     private final HandOffs maintenance;
@@ -52,7 +54,9 @@ public final class Background implements AutoCloseable {
     private final List<ExecutorService> owned = new ArrayList<>();
     private final List<Future<?>> rounds = new CopyOnWriteArrayList<>();
 
-    private Background(ServerLookup server, Function<DaemonThreads, ExecutorService> forQuickWork) {
+    private Background(
+            ServerLookup server, NamingContext naming, Function<DaemonThreads, ExecutorService> forQuickWork) {
+        this.naming = naming;
         DaemonThreads threads = DaemonThreads.of(server, "background");
         scheduler = new ScheduledThreadPoolExecutor(1, threads);
         scheduler.setRemoveOnCancelPolicy(true);
@@ -62,8 +66,8 @@ public final class Background implements AutoCloseable {
                 .orElse(null);
         own = owned(forQuickWork.apply(threads));
         ends = new HandOffs(managed != null ? withFallback(managed, own) : own);
-        maintenance = new HandOffs(managed != null ? managed : own);
-        reconcilers = new HandOffs(managed != null ? managed : owned(threads.unbounded()));
+        maintenance = new HandOffs(naming.around(managed != null ? managed : own));
+        reconcilers = new HandOffs(naming.around(managed != null ? managed : owned(threads.unbounded())));
     }
 
     /**
@@ -100,18 +104,19 @@ public final class Background implements AutoCloseable {
      * Creates an instance with a bounded thread pool. No task is scheduled yet.
      *
      * @param server looks up the server's managed executor, if it has one
+     * @param naming the context of periodic tasks and reconcilers
      * @return the instance, which must be closed when the application stops
      */
-    public static Background of(ServerLookup server) {
-        return new Background(server, Background::boundedPool);
+    public static Background of(ServerLookup server, NamingContext naming) {
+        return new Background(server, naming, Background::boundedPool);
     }
 
     /**
      * Creates an instance whose own thread pool has no limit, for applications with a database per tenant. Tasks that wait
      * for one database then cannot occupy all threads.
      */
-    public static Background unbounded(ServerLookup server) {
-        return new Background(server, DaemonThreads::unbounded);
+    public static Background unbounded(ServerLookup server, NamingContext naming) {
+        return new Background(server, naming, DaemonThreads::unbounded);
     }
 
     /**
@@ -123,6 +128,11 @@ public final class Background implements AutoCloseable {
             pool.setMaximumPoolSize(pool.getMaximumPoolSize() + MAX_THREADS);
             pool.setCorePoolSize(pool.getMaximumPoolSize());
         }
+    }
+
+    /** Returns the context for background work that calls the application on other threads than these. */
+    public NamingContext naming() {
+        return naming;
     }
 
     /** Returns the executor that records the outcomes of asynchronous calls. */

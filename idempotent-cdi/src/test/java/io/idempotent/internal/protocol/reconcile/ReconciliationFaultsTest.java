@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.internal.support.background.Background;
+import io.idempotent.internal.support.platform.NamingContext;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Monitoring.InDoubt;
@@ -125,7 +126,7 @@ class ReconciliationFaultsTest extends ReconciliationFixture {
         };
         inDoubt(0);
         inDoubt(1);
-        try (Background background = Background.of(new BareServer())) {
+        try (Background background = Background.of(new BareServer(), NamingContext.NONE)) {
             job(new Counting(store, ended), Duration.ofMillis(1)).startOn(background);
             for (int key = 2; key < 6; key++) {
                 Eventually.holds(PATIENCE, () -> asked.get() > 0);
@@ -235,7 +236,7 @@ class ReconciliationFaultsTest extends ReconciliationFixture {
     void scheduled_survivesAStoreThatFails() throws Exception {
         AtomicInteger rounds = new AtomicInteger();
         Failing failing = new Failing(rounds, new AtomicInteger());
-        try (Background background = Background.of(new BareServer())) {
+        try (Background background = Background.of(new BareServer(), NamingContext.NONE)) {
             job(failing, Duration.ofMillis(1)).startOn(background);
             Eventually.holds(PATIENCE, () -> rounds.get() > 4);
             assertThat(failing.further()).hasValue(0);
@@ -258,7 +259,7 @@ class ReconciliationFaultsTest extends ReconciliationFixture {
                 }
             }
         };
-        try (Background background = Background.of(new BareServer(Optional.of(failing)))) {
+        try (Background background = Background.of(new BareServer(Optional.of(failing)), NamingContext.NONE)) {
             job(store, Duration.ofMillis(1)).startOn(background);
             Eventually.holds(PATIENCE, () -> asked.get() > 0);
         } finally {

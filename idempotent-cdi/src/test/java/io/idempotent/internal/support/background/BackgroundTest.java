@@ -16,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
+import io.idempotent.internal.support.platform.NamingContext;
 import io.idempotent.testing.BareServer;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
@@ -43,7 +44,7 @@ class BackgroundTest {
     }
 
     private Background background(boolean managed) {
-        return Background.of(new BareServer(Optional.of(serversPool).filter(any -> managed)));
+        return Background.of(new BareServer(Optional.of(serversPool).filter(any -> managed)), NamingContext.NONE);
     }
 
     private void endWhenTheStoreReplies() {

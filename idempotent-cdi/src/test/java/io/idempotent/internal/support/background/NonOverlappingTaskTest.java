@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.idempotent.internal.support.platform.NamingContext;
 import io.idempotent.testing.BareServer;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,7 @@ class NonOverlappingTaskTest {
     @Test
     void anApplicationThatStops_isNoTrouble() {
         try (LogBook log = LogBook.open()) {
-            Background stopped = Background.of(new BareServer(Optional.empty()));
+            Background stopped = Background.of(new BareServer(Optional.empty()), NamingContext.NONE);
             stopped.close();
             rounds.begin(stopped.reconcilers());
 

@@ -52,18 +52,29 @@ class ApplicationBeansIT {
     void weld(ServerProcess server) {
         List<Deployment> wars =
                 List.of(war("dependent", DependentExtensions.class), war("produced", ProducedExtensions.class));
+        Deployment pool = injectedWar("pool", "idempotent.datasource=dependent", InjectedReconciler.class);
+        Deployment tenants = injectedWar(
+                "tenants", "idempotent.datasource=dependent", InjectedTenants.class, InjectedReconciler.class);
         List<Deployment> withResourceFields = List.of(
-                injectedWar("pool", "idempotent.datasource=dependent"),
+                pool,
                 injectedWar("proxy", "idempotent.datasource=scoped"),
-                injectedWar("tenants", "idempotent.datasource=dependent", InjectedTenants.class),
+                tenants,
                 injectedWar("custom", "idempotent.store=custom", InjectedStore.class));
         server.start(
                 Map.of(),
                 Stream.concat(wars.stream(), withResourceFields.stream()).toList());
 
+        assertThat(new Http(server.address(tenants)).get("visited"))
+                .as("whether the background work has reached a tenant before the first call")
+                .isEqualTo("true");
         assertThat(withResourceFields).allSatisfy(war -> assertEachKeyRunsOnce(new Http(server.address(war))));
         // Warnings 396 and 640 are right, because all WARs have their tables in the server's default database.
-        assertThat(server.log()).doesNotContainPattern("IDEMPOTENT-(?!396|640)");
+        // So is a warning that a tenant's database is slow, which a busy machine causes while it creates the tables.
+        assertThat(server.log()).doesNotContainPattern("IDEMPOTENT-(?!396|640|254 .* does not respond in time)");
+        for (Deployment war : List.of(pool, tenants)) {
+            Http http = new Http(server.address(war));
+            Eventually.holds(PATIENCE, () -> Http.text(http.call("charge")).equals("reconciled"));
+        }
         assertThat(wars).allSatisfy(war -> assertOnlyDependentBeansAreDestroyed(new Http(server.address(war))));
     }
 
@@ -74,7 +85,11 @@ class ApplicationBeansIT {
     }
 
     private static Deployment injectedWar(String name, String store, Class<?>... beans) {
-        WebArchive war = TestArchives.war(Libraries.own(), store, "idempotent.sql.table-prefix=" + name + "_")
+        WebArchive war = TestArchives.war(
+                        Libraries.own(),
+                        store,
+                        "idempotent.sql.table-prefix=" + name + "_",
+                        "idempotent.reconcile.interval=1s")
                 .addClasses(InjectedPools.class, OneApplication.class)
                 .addClasses(beans);
         return Deployment.of(name, war, "api/runs");

@@ -10,11 +10,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.idempotent.internal.support.background.DaemonThreads;
+import io.idempotent.internal.support.platform.NamingContext;
 
 /**
  * Runs the same work for each tenant's database in turn, on background threads that are not switched to any tenant. If
@@ -37,9 +39,21 @@ public final class FanOut implements AutoCloseable {
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
     private final ExecutorService threads;
+    private volatile NamingContext naming = NamingContext.NONE;
 
     public FanOut(DaemonThreads threads) {
         this.threads = threads.unbounded();
+    }
+
+    /** Runs all further work in the given context, because that work calls the application's beans. */
+    void runIn(NamingContext context) {
+        naming = context;
+    }
+
+    private <T> Future<T> submit(Callable<T> task) {
+        FutureTask<T> result = new FutureTask<>(task);
+        naming.around(threads).execute(result);
+        return result;
     }
 
     /** A task that runs against one tenant's database. */
@@ -58,7 +72,7 @@ public final class FanOut implements AutoCloseable {
         for (TenantDatabase database : databases) {
             Future<T> result;
             try {
-                result = threads.submit(() -> work.on(database));
+                result = submit(() -> work.on(database));
             } catch (RejectedExecutionException closed) {
                 break;
             }
@@ -85,7 +99,7 @@ public final class FanOut implements AutoCloseable {
      * Runs one task on another thread, and waits for its result until the timeout. The task's exception is rethrown.
      */
     <T> T call(Callable<T> task, Duration timeout) throws Exception {
-        return result(threads.submit(task), timeout);
+        return result(submit(task), timeout);
     }
 
     static <T> T result(Future<T> work, Duration timeout) throws Exception {

@@ -45,6 +45,7 @@ public final class TenantMaintenance {
      * records. They repeat until the {@link Background} is closed.
      */
     public void startOn(Background background, Duration reconcileInterval) {
+        fanOut.runIn(background.naming());
         background.repeat(
                 "Reconciliation of the tenants", reconcileInterval, () -> reconcileAll(background.reconcilers()));
         background.repeatWhen(
