@@ -112,7 +112,6 @@ public record Bootstrap(
      */
     static Optional<Bootstrap> start(DeployedApplication application, EntryPoints entryPoints, boolean isNeeded) {
         Config config = ConfigProvider.getConfig();
-        PlatformCheck.run(application.modules());
         ByteOrderMarks.warnings(config).forEach(Warnings::log);
         UndefinedVariables.warnings(config).forEach(Warnings::log);
         SettingsReader.unknown(config)
@@ -201,6 +200,7 @@ public record Bootstrap(
             }
             problems.add(noStore(application.modules()));
         }
+        PlatformCheck.run(application.modules());
         if (server.bean(ResultCodec.class).isEmpty()) {
             DefinitionCheck.withoutJson().ifPresent(problems::add);
         }

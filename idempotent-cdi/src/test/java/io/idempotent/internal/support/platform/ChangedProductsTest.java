@@ -186,6 +186,11 @@ class ChangedProductsTest {
         String property = "org.graalvm.nativeimage.imagecode";
         System.setProperty(property, "runtime");
         try (LogBook log = LogBook.open()) {
+            Application.start(Map.of()).close();
+            assertThat(log.warnings())
+                    .as("the warnings without a use of the library")
+                    .isEmpty();
+
             Application.start(settings).close();
 
             assertThat(log.warnings())
