@@ -89,7 +89,7 @@ record QuarkusResponse(ResteasyReactiveRequestContext context, ThreadSetupAction
     @Override
     public OutputStream connection() {
         return new LazyStream(() -> {
-            OutputStream opened = context.serverResponse().createResponseOutputStream();
+            OutputStream opened = openConnection();
             // Close the stream to the client when the request completes, because nothing else may do so. An
             // application's wrapper need not close it, and Quarkus closes only the streams that it has opened itself.
             context.registerCompletionCallback(failure -> {
@@ -101,6 +101,18 @@ record QuarkusResponse(ResteasyReactiveRequestContext context, ThreadSetupAction
             });
             return opened;
         });
+    }
+
+    /**
+     * Opens the stream to the client. If a response filter throws, Quarkus sends its own error, and only then closes the
+     * library's stream. An exception from that close would keep Quarkus from ever finishing the request.
+     */
+    private OutputStream openConnection() {
+        try {
+            return context.serverResponse().createResponseOutputStream();
+        } catch (IllegalStateException alreadySent) {
+            return OutputStream.nullOutputStream();
+        }
     }
 
     @Override

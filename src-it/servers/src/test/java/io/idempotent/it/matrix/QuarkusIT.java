@@ -276,6 +276,34 @@ class QuarkusIT extends ServerSuite {
 
     @Test
     @Order(3)
+    @DisplayName("user of a Uni is not taken for a guest")
+    void reactiveUser() {
+        assertThat(List.of("before", "after")).allSatisfy(whenKnown -> {
+            String path = "quotes/" + fresh();
+            HttpResponse<byte[]> first = http().call(path, Map.of("X-Known", whenKnown));
+
+            assertThat(Http.text(first)).startsWith("discount");
+            assertProblem(http().call(path), 409, "answer-gone");
+            assertSameResponse(first, http().call(path, Map.of("X-Known", "after")), 200);
+            assertThat(http().get(path)).isEqualTo("1");
+        });
+    }
+
+    /** No filter sees the error response, so only Quarkus can report that the request is over. */
+    @Test
+    @Order(3)
+    @DisplayName("retry does not wait for a Uni's unsent response")
+    void reactiveResponseThatEndsUnseen() {
+        String path = "quotes/" + fresh();
+
+        assertThat(http().call(path, Map.of("X-Fail", "1")).statusCode()).isEqualTo(500);
+
+        Eventually.holds(PATIENCE, () -> Http.text(http().call(path)).contains("answer-gone"));
+        assertThat(http().get(path)).isEqualTo("1");
+    }
+
+    @Test
+    @Order(3)
     @DisplayName("Uni of a bean, with @Retry")
     void reactiveBean() {
         String key = "failing-" + fresh();
