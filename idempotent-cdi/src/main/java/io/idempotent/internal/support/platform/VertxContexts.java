@@ -16,6 +16,7 @@ import io.idempotent.internal.support.settings.ServerLookup;
 import io.idempotent.internal.support.settings.Warnings;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs tasks in the caller's Vert.x context, and reads that context's data. This is the only class that refers to
@@ -25,7 +26,8 @@ import io.vertx.core.Vertx;
  */
 final class VertxContexts {
     private static final String CONTEXT_OF_4 = "io.vertx.core.impl.ContextInternal";
-    private static final boolean IS_VERTX_4 = ServerLookup.hasClass(CONTEXT_OF_4);
+
+    private static volatile @Nullable LocalsReader reader;
 
     private VertxContexts() {}
 
@@ -72,20 +74,37 @@ final class VertxContexts {
         if (context == null) {
             return List.of();
         }
-        if (IS_VERTX_4) {
-            return List.of((Map<?, ?>)
-                    Class.forName(CONTEXT_OF_4).getMethod("localContextData").invoke(context));
+        LocalsReader known = reader;
+        if (known == null) {
+            known = ServerLookup.hasClass(CONTEXT_OF_4) ? readerOfVertx4() : readerOfVertx5();
+            reader = known;
         }
-        // In Vert.x 5, each library registers a typed key. Hibernate Reactive and Quarkus store a map under theirs.
+        return known.read(context);
+    }
+
+    private static LocalsReader readerOfVertx4() throws ReflectiveOperationException {
+        Method data = Class.forName(CONTEXT_OF_4).getMethod("localContextData");
+        return context -> List.of((Map<?, ?>) data.invoke(context));
+    }
+
+    /** In Vert.x 5, each library registers a typed key. Hibernate Reactive and Quarkus store a map under theirs. */
+    private static LocalsReader readerOfVertx5() throws ReflectiveOperationException {
         Method keys = Class.forName("io.vertx.core.internal.VertxInternal").getMethod("contextLocals");
         Method value =
                 Context.class.getMethod("getLocal", Class.forName("io.vertx.core.spi.context.storage.ContextLocal"));
-        List<Map<?, ?>> maps = new ArrayList<>();
-        for (Object key : (List<?>) keys.invoke(context.owner())) {
-            if (value.invoke(context, key) instanceof ConcurrentMap<?, ?> map) {
-                maps.add(map);
+        return context -> {
+            List<Map<?, ?>> maps = new ArrayList<>();
+            for (Object key : (List<?>) keys.invoke(context.owner())) {
+                if (value.invoke(context, key) instanceof ConcurrentMap<?, ?> map) {
+                    maps.add(map);
+                }
             }
-        }
-        return maps;
+            return maps;
+        };
+    }
+
+    /** Reads a context's locals with methods that have been looked up once. */
+    private interface LocalsReader {
+        List<Map<?, ?>> read(Context context) throws ReflectiveOperationException;
     }
 }
