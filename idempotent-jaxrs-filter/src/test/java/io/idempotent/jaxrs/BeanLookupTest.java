@@ -2,20 +2,15 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs;
 
-import java.io.IOException;
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.Enumeration;
-import java.util.List;
 
 import io.idempotent.it.lookup.LookupApplication;
 import io.idempotent.it.lookup.LookupCheck;
 import io.idempotent.it.lookup.Selection;
 import io.idempotent.jaxrs.fixtures.RunningServer;
-import io.idempotent.testing.Jars;
+import io.idempotent.jaxrs.fixtures.WithoutTestBeans;
 import io.idempotent.testing.Javac;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
@@ -50,25 +45,6 @@ class BeanLookupTest {
                     .hasSize(selection == Selection.ONLY_BEAN_WITH_QUALIFIER ? 1 : 0);
         } finally {
             Thread.currentThread().setContextClassLoader(ofTests);
-        }
-    }
-
-    /** Hides the bean archives of the other tests, whose beans have the same types. */
-    private static final class WithoutTestBeans extends URLClassLoader {
-        WithoutTestBeans(Path archive, ClassLoader parent) throws IOException {
-            super(new URL[] {archive.toUri().toURL()}, parent);
-        }
-
-        @Override
-        public Enumeration<URL> getResources(String name) throws IOException {
-            List<URL> found = Collections.list(super.getResources(name));
-            if (name.endsWith("beans.xml")) {
-                for (Class<?> ofTests : List.of(BeanLookupTest.class, LookupCheck.class)) {
-                    found.removeIf(
-                            url -> url.getPath().contains(Jars.urlOf(ofTests).getPath()));
-                }
-            }
-            return Collections.enumeration(found);
         }
     }
 }
