@@ -214,6 +214,20 @@ class BeforeCommitTest extends AbstractAttemptTest {
         assertWarnings(Message.RETURNED_BUT_ROLLED_BACK, Message.TRANSACTION_NOT_RESUMED);
     }
 
+    @Test
+    void transactionThatIsNeverResumed_afterAnException_letsTheLeaseExpire() {
+        application.committing = transaction -> {};
+        Exception failure = new Exception("The commit of a callee failed");
+
+        assertThatThrownBy(() -> application.transactional(application.call(1), () -> {
+                    application.transactions.leave();
+                    throw failure;
+                }))
+                .isSameAs(failure);
+
+        assertThat(application.renewable()).isZero();
+    }
+
     /** The method's writes could commit although the claim rolls back. */
     @Test
     void claimedMethod_doesNotRunInAnotherTransaction() {

@@ -262,6 +262,24 @@ class RenewalsTest {
                 .isTrue();
     }
 
+    @Test
+    void leaseThatFallsDueDuringARequest_isRenewedAsSoonAsThatRequestEnds() {
+        List<Runnable> requests = new ArrayList<>();
+        Renewals queued = new Renewals(ticker, requests::add);
+        running(queued);
+        Attempt second = running();
+        ticker.advance(THIRD);
+        queued.renewWhatIsDue();
+        queued.add(second);
+
+        queued.renewWhatIsDue();
+        assertThat(requests).hasSize(1);
+
+        requests.get(0).run();
+        queued.renewWhatIsDue();
+        assertThat(requests).hasSize(2);
+    }
+
     /** Whatever keeps one store from replying, the other one's leases are renewed. */
     @Test
     void storeThatHangs_keepsNoOtherWaiting() throws Exception {

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
 import io.idempotent.StoreUnavailableException;
@@ -73,6 +74,29 @@ class LateCallsTest {
         }
 
         assertThat(runs).containsExactly(0, 1, 2, 3, 4);
+    }
+
+    /** An EJB's interval timer reports only its next tick, so the first run's delay shows at the second tick. */
+    @Test
+    void lateRunOfAFixedPeriod_doesNotBlockTheNextTick() throws Exception {
+        JobNode node = JobNode.of("60s", store, ticker);
+        Duration half = Duration.ofSeconds(30);
+        Schedule late = new Schedule(Optional.of(half), Optional.empty(), false);
+        Schedule punctual = new Schedule(Optional.of(half.multipliedBy(2)), Optional.empty(), false);
+
+        node.fire(late, runOf(0));
+        ticker.advance(half);
+        node.fire(punctual, runOf(1));
+        node.fire(punctual, runOf(1));
+
+        assertThat(runs).containsExactly(0, 1);
+    }
+
+    private Callable<Object> runOf(int tick) {
+        return () -> {
+            runs.add(tick);
+            return null;
+        };
     }
 
     /** The timeline of a paused node in {@code docs/special-cases/jobs.md}. */
