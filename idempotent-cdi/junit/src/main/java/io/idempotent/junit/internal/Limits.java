@@ -34,7 +34,8 @@ final class Limits {
     static final String TRANSACTIONAL = "@IdempotentTest ignores @Transactional and @TestTransaction on a test, because"
             + " the test is not a bean. Move the writes into a @Transactional method of a bean that is nested in the test"
             + " class, or inject UserTransaction. No rollback is needed: each container has its own database.";
-    static final String USE_QUARKUS_TEST = "Use @QuarkusTest with the test kit; see docs/operations/quarkus.md#testing.";
+    static final String USE_QUARKUS_TEST =
+            "Use @QuarkusTest with the test kit; see docs/operations/quarkus.md#testing.";
 
     private static final int MAX_CAUSES = 50;
     private static final Pattern CLASS_NAME = Pattern.compile("(?:[a-z]\\w*[./])+[A-Z][\\w$]*");
