@@ -15,6 +15,7 @@ import io.idempotent.IdempotencyException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A standalone client with the server's own client library: IIOP for Payara, and JBoss Remoting for WildFly. */
+@SuppressWarnings("BanJNDI") // The names are constants, and the server is the one that the tests have started.
 record EjbClient(String url) implements Client {
     EjbClient {
         // The ORB reads its server from system properties.
