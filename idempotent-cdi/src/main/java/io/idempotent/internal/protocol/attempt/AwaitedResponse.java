@@ -4,6 +4,7 @@ package io.idempotent.internal.protocol.attempt;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -71,7 +72,7 @@ final class AwaitedResponse {
 
     /** Warns that the response is not stored, unless its write will be repeated. */
     void warnUnlessRetried() {
-        if (!state.get().retriesWrite()) {
+        if (!state().retriesWrite()) {
             call.operation()
                     .warnings()
                     .once(
@@ -177,8 +178,12 @@ final class AwaitedResponse {
         }
     }
 
+    private State state() {
+        return Objects.requireNonNull(state.get());
+    }
+
     private Phase phase() {
-        return state.get().phase();
+        return state().phase();
     }
 
     private void enter(Phase next) {
