@@ -13,7 +13,7 @@ import io.idempotent.internal.support.settings.ServerLookup;
  * fields of the beans that they call. WildFly's managed executor is not enough, because it passes on the context of the
  * submitting thread, and the library's own threads have none. Thread-safe.
  *
- * <p>Product: WildFly 39. Tests: {@code NamingContextTest}, {@code ApplicationBeansIT}.
+ * <p>Products: WildFly 39. Tests: {@code NamingContextTest}, {@code ApplicationBeansIT}.
  */
 public final class NamingContext {
     /** Leaves the context of each thread as it is. */

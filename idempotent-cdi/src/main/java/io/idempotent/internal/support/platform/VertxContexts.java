@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
@@ -26,8 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class VertxContexts {
     private static final String CONTEXT_OF_4 = "io.vertx.core.impl.ContextInternal";
-
-    private static volatile @Nullable LocalsReader reader;
+    private static final AtomicReference<@Nullable LocalsReader> READER = new AtomicReference<>();
 
     private VertxContexts() {}
 
@@ -70,21 +70,20 @@ final class VertxContexts {
      * Vert.x has no public API that lists them.
      */
     static List<Map<?, ?>> locals() throws ReflectiveOperationException {
-        Context context = Vertx.currentContext();
-        if (context == null) {
+        if (Vertx.currentContext() == null) {
             return List.of();
         }
-        LocalsReader known = reader;
+        LocalsReader known = READER.get();
         if (known == null) {
             known = ServerLookup.hasClass(CONTEXT_OF_4) ? readerOfVertx4() : readerOfVertx5();
-            reader = known;
+            READER.set(known);
         }
-        return known.read(context);
+        return known.read();
     }
 
     private static LocalsReader readerOfVertx4() throws ReflectiveOperationException {
         Method data = Class.forName(CONTEXT_OF_4).getMethod("localContextData");
-        return context -> List.of((Map<?, ?>) data.invoke(context));
+        return () -> List.of((Map<?, ?>) data.invoke(Vertx.currentContext()));
     }
 
     /** In Vert.x 5, each library registers a typed key. Hibernate Reactive and Quarkus store a map under theirs. */
@@ -92,7 +91,8 @@ final class VertxContexts {
         Method keys = Class.forName("io.vertx.core.internal.VertxInternal").getMethod("contextLocals");
         Method value =
                 Context.class.getMethod("getLocal", Class.forName("io.vertx.core.spi.context.storage.ContextLocal"));
-        return context -> {
+        return () -> {
+            Context context = Vertx.currentContext();
             List<Map<?, ?>> maps = new ArrayList<>();
             for (Object key : (List<?>) keys.invoke(context.owner())) {
                 if (value.invoke(context, key) instanceof ConcurrentMap<?, ?> map) {
@@ -103,8 +103,8 @@ final class VertxContexts {
         };
     }
 
-    /** Reads a context's locals with methods that have been looked up once. */
+    /** Reads the current context's locals with methods that have been looked up once. */
     private interface LocalsReader {
-        List<Map<?, ?>> read(Context context) throws ReflectiveOperationException;
+        List<Map<?, ?>> read() throws ReflectiveOperationException;
     }
 }
