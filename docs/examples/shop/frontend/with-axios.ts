@@ -11,7 +11,7 @@ api.interceptors.request.use((request) => {
 });
 
 export async function pay(transfer: Transfer): Promise<Transfer> {
-  const once = { adapter: "fetch", env: { fetch: fetchOnce } };
+  const once = { adapter: "fetch", env: { fetch: fetchOnce }, timeout: 60_000 };
   const response = await api.post("transfers", transfer, once);
   return response.data;
 }

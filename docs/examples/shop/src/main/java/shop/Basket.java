@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import jakarta.enterprise.context.SessionScoped;
+import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
+import jakarta.inject.Inject;
 import jakarta.inject.Named;
 
 /** The articles that a customer has chosen and not yet ordered. */
@@ -17,7 +19,11 @@ import jakarta.inject.Named;
 public class Basket implements Serializable {
     private static final long serialVersionUID = 1L;
 
-    public record Ordered(List<String> articles) {}
+    record Taken(List<String> articles) {}
+
+    @Inject
+    @SuppressWarnings("serial") // The container's events are serializable.
+    Event<Taken> taken;
 
     private final CopyOnWriteArrayList<String> articles = new CopyOnWriteArrayList<>();
 
@@ -29,8 +35,15 @@ public class Basket implements Serializable {
         return List.copyOf(articles);
     }
 
-    /** Only an order that has run and committed empties the basket. A replay fires no event. */
-    void empty(@Observes(during = TransactionPhase.AFTER_SUCCESS) Ordered order) {
-        order.articles().forEach(articles::remove);
+    /** Empties the basket at once, so that another tab cannot order it too. Call this in the order's transaction. */
+    public synchronized List<String> take() {
+        List<String> all = List.copyOf(articles);
+        all.forEach(articles::remove);
+        taken.fire(new Taken(all));
+        return all;
+    }
+
+    void putBack(@Observes(during = TransactionPhase.AFTER_FAILURE) Taken failed) {
+        articles.addAll(failed.articles());
     }
 }

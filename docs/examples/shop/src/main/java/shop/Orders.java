@@ -6,7 +6,6 @@ import java.math.BigDecimal;
 import java.util.List;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
@@ -28,9 +27,6 @@ public class Orders {
     @Inject
     Basket basket;
 
-    @Inject
-    Event<Basket.Ordered> ordered;
-
     /** The key is the id of a form that the server has rendered. */
     @Transactional
     @Idempotent(
@@ -47,11 +43,10 @@ public class Orders {
     @Transactional
     @Idempotent(name = "order-basket", key = "#{formId}", whenInProgress = WhenInProgress.WAIT, waitLimit = "20s")
     public long placeBasket(String formId) {
-        List<String> articles = basket.getArticles();
+        List<String> articles = basket.take();
         if (articles.isEmpty()) {
             throw new EmptyBasketException();
         }
-        ordered.fire(new Basket.Ordered(articles));
         return book(new Form(String.join(", ", articles), BigDecimal.ONE));
     }
 

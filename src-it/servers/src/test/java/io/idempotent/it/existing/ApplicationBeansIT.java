@@ -69,8 +69,7 @@ class ApplicationBeansIT {
                 .isEqualTo("true");
         assertThat(withResourceFields).allSatisfy(war -> assertEachKeyRunsOnce(new Http(server.address(war))));
         // Warnings 396 and 640 are right, because all WARs have their tables in the server's default database.
-        // So is a warning that a tenant's database is slow, which a busy machine causes while it creates the tables.
-        assertThat(server.log()).doesNotContainPattern("IDEMPOTENT-(?!396|640|254 .* does not respond in time)");
+        assertThat(server.log()).doesNotContainPattern("IDEMPOTENT-(?!396|640)");
         for (Deployment war : List.of(pool, tenants)) {
             Http http = new Http(server.address(war));
             Eventually.holds(PATIENCE, () -> Http.text(http.call("charge")).equals("reconciled"));

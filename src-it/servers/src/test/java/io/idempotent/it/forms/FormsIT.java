@@ -4,6 +4,8 @@ package io.idempotent.it.forms;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -97,6 +99,26 @@ class FormsIT {
             second.click().confirms("milk");
         }
         assertThat(shop.query("SELECT orderno FROM booking ORDER BY id")).containsExactly("tea", "milk");
+    }
+
+    @Test
+    void basket_belongsToOneTabsOrder_andReturnsIfThatOrderFails() throws SQLException {
+        shop.query("DELETE FROM booking RETURNING id");
+        try (Visit visit = new Visit(browser, Form.FACES_WITH_ID, shop)) {
+            Tab first = visit.openForm().visit("basket.xhtml").click("add:tea");
+            Tab second = visit.openForm().visit("basket.xhtml");
+            try (Connection stall = shop.stallOrders()) {
+                first.beginClick();
+                shop.awaitStalledOrder();
+                second.click().shows("basket is empty");
+
+                shop.query("SELECT pg_cancel_backend(pid) FROM pg_locks WHERE NOT granted");
+                assertThat(first.awaitResponse().hasConfirmation()).isFalse();
+                stall.rollback();
+            }
+            second.click().confirms("tea");
+        }
+        assertThat(shop.query("SELECT orderno FROM booking")).containsExactly("tea");
     }
 
     /** The first redirect destroys the view's bean while the other submissions are running. */
