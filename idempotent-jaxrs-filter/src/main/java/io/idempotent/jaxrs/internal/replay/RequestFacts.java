@@ -68,13 +68,9 @@ final class RequestFacts {
             Recipient early = identify();
             this.recipient = early.isGuest() ? null : early;
         }
-        if (mayStoreResultDraft() && !pipeline.resource().isAsynchronous()) {
-            Recipient early = identify();
-            this.recipient = early.isGuest() ? null : early;
-            this.recipientBeforeMethod = Optional.of(early);
-        } else {
-            this.recipientBeforeMethod = Optional.ofNullable(recipient);
-        }
+        // This early result serves only the draft, because an interceptor can still tell a PrincipalResolver the user.
+        boolean isLookedUp = mayStoreResultDraft() && !pipeline.resource().isAsynchronous();
+        this.recipientBeforeMethod = Optional.ofNullable(isLookedUp ? identify() : recipient);
     }
 
     private boolean mayStoreResultDraft() {

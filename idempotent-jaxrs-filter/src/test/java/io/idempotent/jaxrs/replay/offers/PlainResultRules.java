@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
+import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.jaxrs.replay.offers.Offer.Behind;
 import io.idempotent.jaxrs.replay.offers.Offer.Endpoint;
 import io.idempotent.jaxrs.replay.offers.Prices.Articles;
@@ -65,6 +66,19 @@ interface PlainResultRules {
 
         assertThat(List.of(offer.to(CLERK), offer.to(CUSTOMER), offer.to(GUEST), offer.to(Caller.COLLEAGUE)))
                 .containsExactly(WITH_COST, GONE, GONE, WITH_COST);
+    }
+
+    @Test
+    default void response_belongsToAUserWhoBecomesKnownAfterTheRequestFilters() {
+        Offer offer = new Offer(Behind.NONE, Endpoint.ESTIMATE)
+                .returning(() -> Estimate.costing(60))
+                .changingItsRequest(request -> {
+                    request.getHeaders().putSingle(TestLogin.HEADER, "ann");
+                    new TestLogin().filter(request);
+                });
+
+        assertThat(offer.to(Caller.user("gateway staff"))).isEqualTo(WITH_COST);
+        assertThat(offer.to(Caller.user("gateway"))).isEqualTo(GONE);
     }
 
     @Test
