@@ -66,6 +66,17 @@ class WildFlyPreviewIT implements Reported {
     }
 
     @Test
+    @DisplayName("browser client")
+    void browserClient() {
+        Deployment pages = new ShopWar("pages", "").withHttpModule().write();
+        server.deploy(pages);
+
+        assertThat(new Http(server.address(pages)).get("idempotent/fetch-once.js"))
+                .contains("export async function fetchOnce");
+        server.undeploy(pages);
+    }
+
+    @Test
     @DisplayName("EAR in the default layout")
     void defaultEarLayout() {
         Ear.assertDefaultLayoutDeduplicates(server, "java:jboss/datasources/ExampleDS");
