@@ -15,8 +15,8 @@ import io.idempotent.jaxrs.replay.offers.Offer.Endpoint;
 import io.idempotent.testing.DefaultsLevel;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -117,7 +117,7 @@ class ReplayRulesTest
 
     /** The library does not see the error response, so only Jersey's listener can tell it that the request is over. */
     @Test
-    @EnabledIf("io.idempotent.jaxrs.fixtures.RunningServer#isOnJersey")
+    @Tag("one-runtime")
     void asynchronousResponseThatEndsUnseen_isGone() {
         Offer offer = new Offer(OPAQUE, Endpoint.STAGE);
         offer.filteredBy((request, response) -> {
