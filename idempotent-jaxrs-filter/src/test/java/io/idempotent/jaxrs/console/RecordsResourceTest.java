@@ -95,6 +95,7 @@ class RecordsResourceTest extends AbstractHttpTest {
         assertThat(json(answer).getJsonArray("records"))
                 .map(listed -> listed.asJsonObject().getString("since"))
                 .contains(found.getString("since"))
+                .map(Instant::parse)
                 .isSorted();
         assertThat(text(answer)).doesNotContain("order-to-list");
         assertThat(found.getString("operation")).isEqualTo("refused");
