@@ -49,6 +49,7 @@ class RollingUpgradeIT {
     private static final Set<String> WITHOUT_FILTERED_OUTCOMES = Set.of(OLDEST, "a220f44c", "1.0.0");
     private static final int ORDERS_OF_EACH_KIND = 20;
     private static final int MAX_RUSHES = 10;
+    private static final String WITH_DRAFTS = "SELECT operation FROM idempotency_reservation WHERE result LIKE '%Idempotent-Draft%'";
     private static final String COLUMNS = "SELECT table_name || '.' || column_name FROM information_schema.columns"
             + " WHERE table_name LIKE 'idempotency%'";
 
@@ -152,6 +153,7 @@ class RollingUpgradeIT {
     }
 
     private void upgradeWithGroupsNodeByNode(String release) throws Exception {
+        shoppers.alsoOrder(Kind.RECORD);
         Node old = start(release, Overlay.shop(Libraries.of(Release.named(release))), DefaultsLevel.NEWEST);
         Node current = startWhileServing(old, DefaultsLevel.NEWEST);
         firstAtOneThenAtTheOther(old, current);
@@ -168,12 +170,13 @@ class RollingUpgradeIT {
         old.close();
         Node second = startWhileServing(first, DefaultsLevel.NEWEST);
         rushUntilGrouped(1, second);
-        rushUntilGrouped(3, first, second);
-        assertThat(groupedOperations()).containsExactlyInAnyOrder("reserved", "header", "token");
+        rushUntilGrouped(4, first, second);
+        assertThat(groupedOperations()).containsExactlyInAnyOrder("reserved", "header", "token", "record");
 
         redis.command("FLUSHALL");
         shoppers.rush(placed(), second);
         assertOneEffectAndOneResponseEach();
+        assertThat(strings(WITH_DRAFTS)).contains("record");
     }
 
     /**
@@ -254,7 +257,7 @@ class RollingUpgradeIT {
                 .flatMap(current::breaches)
                 .isEmpty();
         assertThat(cases).map(current::first).flatMap(old::breaches).isEmpty();
-        assertThat(strings("SELECT operation FROM idempotency_reservation WHERE result LIKE '%Idempotent-Draft%'"))
+        assertThat(strings(WITH_DRAFTS))
                 .anyMatch(operation -> operation.contains("noneWrapper"))
                 .anyMatch(operation -> operation.contains("declaredCorsWrapper"));
     }
@@ -380,10 +383,7 @@ class RollingUpgradeIT {
                 .as("Orders with different responses")
                 .isEmpty();
         List<String> reported = new ArrayList<>();
-        shoppers.replies().forEach((order, replies) -> {
-            String location = replies.iterator().next().location();
-            reported.add(order.id() + " " + location.substring(location.lastIndexOf('/') + 1));
-        });
+        shoppers.replies().forEach((order, replies) -> reported.add(order.id() + " " + replies.iterator().next().entry()));
         assertThat(strings("SELECT payment || ' ' || entry FROM booking"))
                 .containsExactlyInAnyOrderElementsOf(reported);
     }

@@ -12,6 +12,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,7 +34,7 @@ import io.idempotent.testing.Eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The clients of the rolling upgrade. They retry after 409 and 503, and expect 201 otherwise. */
+/** The clients of the rolling upgrade. They retry after 409 and 503, and expect success otherwise. */
 final class Shoppers implements AutoCloseable {
     private static final int AT_ONCE = 16;
     private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -44,6 +45,7 @@ final class Shoppers implements AutoCloseable {
     private final ExecutorService senders = Executors.newFixedThreadPool(AT_ONCE);
     private final ExecutorService crowd = Executors.newFixedThreadPool(6 * AT_ONCE);
     private final Map<Order, Set<Reply>> replies = new ConcurrentHashMap<>();
+    private final Set<Kind> kinds = EnumSet.of(Kind.RESERVED, Kind.CLAIMED, Kind.HEADER, Kind.TOKEN);
     private int orders;
 
     enum Kind {
@@ -51,7 +53,13 @@ final class Shoppers implements AutoCloseable {
         CLAIMED,
         VOLATILE,
         HEADER,
-        TOKEN
+        TOKEN,
+        /** The resource method itself has the key expression, and returns a plain record. */
+        RECORD;
+
+        int status() {
+            return this == RECORD ? 200 : 201;
+        }
     }
 
     /** The key is sent as a header, which only some kinds read. */
@@ -61,13 +69,23 @@ final class Shoppers implements AutoCloseable {
         }
     }
 
-    record Reply(String contentType, String location, String body) {}
+    record Reply(String contentType, String location, String body) {
+        /** Returns the id of the booking that the response reports. */
+        String entry() {
+            return field(body, "entry");
+        }
+    }
+
+    /** Adds a kind to those of {@link #newOrders}. */
+    void alsoOrder(Kind kind) {
+        kinds.add(kind);
+    }
 
     /** So many new orders of each durable kind, with tokens from a node. */
     List<Order> newOrders(int count, Node issuer) throws Exception {
         List<Order> fresh = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            for (Kind kind : List.of(Kind.RESERVED, Kind.CLAIMED, Kind.HEADER, Kind.TOKEN)) {
+            for (Kind kind : kinds) {
                 fresh.add(newOrder(kind, issuer));
             }
         }
@@ -84,8 +102,12 @@ final class Shoppers implements AutoCloseable {
                 send(HttpRequest.newBuilder(node.address().resolve("api/idempotent/token"))
                         .POST(BodyPublishers.noBody()));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
-        try (JsonReader reader = Json.createReader(new StringReader(response.body()))) {
-            return reader.readObject().getString("token");
+        return field(response.body(), "token");
+    }
+
+    private static String field(String json, String name) {
+        try (JsonReader reader = Json.createReader(new StringReader(json))) {
+            return reader.readObject().getString(name);
         }
     }
 
@@ -115,7 +137,7 @@ final class Shoppers implements AutoCloseable {
         HttpResponse<String> response = send(order, node);
         assertThat(response.statusCode())
                 .as("%s at the %s node: %s", order.id(), node.name(), response.body())
-                .isEqualTo(201);
+                .isEqualTo(order.kind().status());
         replies.computeIfAbsent(order, first -> ConcurrentHashMap.newKeySet())
                 .add(new Reply(
                         response.headers().firstValue("Content-Type").orElse(""),

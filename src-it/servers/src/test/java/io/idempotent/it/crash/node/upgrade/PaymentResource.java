@@ -70,6 +70,14 @@ public class PaymentResource {
     }
 
     @POST
+    @Path("record")
+    @Transactional(rollbackOn = Exception.class)
+    @Idempotent(name = "record", key = "#{payment.id}", payload = "#{payment}")
+    public Receipt record(Payment payment) throws SQLException {
+        return payments.book(payment);
+    }
+
+    @POST
     @Path("audited")
     @Audit.Audited
     @Transactional(rollbackOn = Exception.class)
