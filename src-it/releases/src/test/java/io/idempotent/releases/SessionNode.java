@@ -14,7 +14,9 @@ import java.util.Map;
 
 import jakarta.enterprise.context.SessionScoped;
 import jakarta.enterprise.inject.se.SeContainer;
+import jakarta.inject.Inject;
 
+import io.idempotent.IdempotencyContext;
 import io.idempotent.Idempotent;
 import org.jboss.weld.context.bound.BoundLiteral;
 import org.jboss.weld.context.bound.BoundSessionContext;
@@ -31,11 +33,14 @@ final class SessionNode {
     public static class Basket implements Serializable {
         private static final long serialVersionUID = 1L;
 
+        @Inject
+        IdempotencyContext call;
+
         private String content = "";
 
         @Idempotent(name = "add", key = "#{article}")
         public void add(String article) {
-            content += "[" + article + "]";
+            content += call.operation().equals("add") ? "[" + article + "]" : "[another operation]";
         }
 
         public String content() {
@@ -58,6 +63,9 @@ final class SessionNode {
             try (ObjectOutputStream out = new ObjectOutputStream(Files.newOutputStream(SESSION))) {
                 out.writeObject(session);
             }
+            // Weld looks up the ids of the interceptors only when it destroys the basket.
+            context.invalidate();
+            context.deactivate();
         }
     }
 

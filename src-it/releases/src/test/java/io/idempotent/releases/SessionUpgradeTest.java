@@ -25,21 +25,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 @Tag("smoke")
 class SessionUpgradeTest {
-    private static final String OLD_NAME = "idempotent-cdi-1.5.0.jar";
-
     @TempDir
     private Path node;
 
     @Test
-    void sessionLoadsAndDeduplicates_onlyIfTheJarKeepsItsFileName() throws Exception {
+    void sessionOfRelease15_loadsAndDeduplicates() throws Exception {
         Path released = Release.named("1.5.0").folder().resolve("idempotent-cdi.jar");
-        assertThat(addTwice("tea", released, OLD_NAME)).isEqualTo("[tea]");
+        String oldName = "idempotent-cdi-1.5.0.jar";
+        String newName = CurrentJars.CDI.getFileName().toString();
 
-        assertThat(addTwice(
-                        "milk", CurrentJars.CDI, CurrentJars.CDI.getFileName().toString()))
-                .contains("WELD-001500", OLD_NAME);
-        assertThat(addTwice("milk", CurrentJars.CDI, OLD_NAME)).isEqualTo("[tea][milk]");
-        assertThat(addTwice("rum", released, OLD_NAME))
+        assertThat(addTwice("tea", released, oldName)).isEqualTo("[tea]");
+        assertThat(addTwice("milk", CurrentJars.CDI, newName)).isEqualTo("[tea][milk]");
+        assertThat(addTwice("rum", released, oldName))
                 .as("back on the release, as during a rolling upgrade")
                 .isEqualTo("[tea][milk][rum]");
     }
