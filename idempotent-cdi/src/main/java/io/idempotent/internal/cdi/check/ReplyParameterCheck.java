@@ -4,6 +4,7 @@ package io.idempotent.internal.cdi.check;
 
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import io.idempotent.WhenInProgress;
@@ -21,13 +22,18 @@ import io.idempotent.internal.support.types.DeclaredTypes;
  */
 final class ReplyParameterCheck {
     private static final String SERVLET_RESPONSE = "an HttpServletResponse";
+    private static final String OBSERVER = "a StreamObserver";
+    private static final String EVENT_SINK = "an SseEventSink";
+
+    /** An endpoint that replies through one of these has no result. Beside a result, they can only report progress. */
+    private static final Set<String> STREAMS = Set.of(OBSERVER, EVENT_SINK);
 
     /** Maps each type that carries a reply to its name in the message. The types' libraries are optional. */
     private static final Map<String, String> CARRIERS = Map.ofEntries(
-            Map.entry("io.grpc.stub.StreamObserver", "a StreamObserver"),
+            Map.entry("io.grpc.stub.StreamObserver", OBSERVER),
             Map.entry("jakarta.servlet.http.HttpServletResponse", SERVLET_RESPONSE),
             Map.entry("jakarta.ws.rs.container.AsyncResponse", "an AsyncResponse"),
-            Map.entry("jakarta.ws.rs.sse.SseEventSink", "an SseEventSink"),
+            Map.entry("jakarta.ws.rs.sse.SseEventSink", EVENT_SINK),
             Map.entry("jakarta.xml.ws.Holder", "a Holder"));
 
     private static final String MOVE_TO_A_BEAN =
@@ -48,6 +54,7 @@ final class ReplyParameterCheck {
                     .warnIf(!isCertain && isPossible, Message.REPLY_THROUGH_PARAMETER, text);
         } else if (returnsWithoutRunning(definition)) {
             carriers(method)
+                    .filter(carrier -> !STREAMS.contains(carrier) || !returnsItsResult(method))
                     .forEach(carrier ->
                             check.warnIf(true, Message.REPLY_THROUGH_PARAMETER, text(carrier, MOVE_TO_A_BEAN)));
         }
@@ -58,8 +65,18 @@ final class ReplyParameterCheck {
         return definition.whenSucceeded() == WhenSucceeded.REPLAY || definition.whenInProgress() == WhenInProgress.SKIP;
     }
 
+    /** Returns whether the method has a result of its own. A streaming gRPC method returns another carrier instead. */
+    private static boolean returnsItsResult(BeanMethod method) {
+        Class<?> result = DeclaredTypes.raw(method.result());
+        return result != void.class && result != Void.class && carriers(Stream.of(result)).findAny().isEmpty();
+    }
+
     private static Stream<String> carriers(BeanMethod method) {
-        return method.parameterTypes()
+        return carriers(method.parameterTypes());
+    }
+
+    private static Stream<String> carriers(Stream<Class<?>> types) {
+        return types
                 .flatMap(type -> DeclaredTypes.hierarchy(type).stream())
                 .map(type -> CARRIERS.get(type.getName()))
                 .filter(Objects::nonNull);

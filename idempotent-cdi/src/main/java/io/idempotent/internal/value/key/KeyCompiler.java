@@ -463,7 +463,9 @@ public final class KeyCompiler {
             return false;
         }
         Type type = suggestions.type(parameter.get());
-        return SupportedTypes.isScalar(type) || SupportedTypes.isOpenInterface(type);
+        // Up to release 1.5.0, an XML value could not be in a key, so a correct program can have its name as a label.
+        boolean isXml = XmlValues.isSingle(DeclaredTypes.raw(ValueObjects.unwrapType(type)));
+        return !isXml && (SupportedTypes.isScalar(type) || SupportedTypes.isOpenInterface(type));
     }
 
     private static boolean isPath(String text, String parameter) {

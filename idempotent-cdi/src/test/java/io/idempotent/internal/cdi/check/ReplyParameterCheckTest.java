@@ -60,6 +60,11 @@ class ReplyParameterCheckTest {
         public void rejecting(String id, Holder<String> number) {}
 
         @Idempotent(key = "#{id}")
+        public String reportingProgress(String id, StreamObserver<Integer> percent) {
+            return id;
+        }
+
+        @Idempotent(key = "#{id}")
         public void otherTypes(String id, Account.Holder holder, Consumer<String> progress, int[] amounts) {}
     }
 
@@ -88,7 +93,7 @@ class ReplyParameterCheckTest {
     }
 
     @Test
-    void locksAndRejectedDuplicates_getNoWarning() {
+    void locksRejectedDuplicatesAndProgressReports_getNoWarning() {
         assertThat(warnings(Correct.class, "")).isEmpty();
     }
 

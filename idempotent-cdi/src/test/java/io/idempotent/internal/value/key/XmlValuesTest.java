@@ -38,6 +38,8 @@ class XmlValuesTest {
 
         void note(JAXBElement<String> note);
 
+        void plan(String id, XMLGregorianCalendar delivery, QName service, Duration rental, JAXBElement<String> note);
+
         void file(String id, Claim claim);
 
         void attach(String id, int pages, DataHandler scan);
@@ -195,6 +197,12 @@ class XmlValuesTest {
             assertThat(PayloadForms.of(cached, "", new ArrayList<>()).first())
                     .isEqualTo(CanonicalValue.ofPayload(new Cached()));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"delivery-#{id}", "service:#{id}", "rental-#{id}", "note-#{id}"})
+    void nameOfAnXmlParameter_canBeALabel(String key) {
+        assertThat(problems("plan", key, "#{id}")).isEmpty();
     }
 
     @Test
