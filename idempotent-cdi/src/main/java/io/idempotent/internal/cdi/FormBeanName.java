@@ -5,6 +5,7 @@ package io.idempotent.internal.cdi;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Default;
@@ -20,6 +21,8 @@ import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessBeanAttributes;
 import jakarta.enterprise.inject.spi.WithAnnotations;
+import jakarta.enterprise.lang.model.AnnotationInfo;
+import jakarta.enterprise.lang.model.declarations.ClassInfo;
 import jakarta.inject.Named;
 
 import io.idempotent.IdempotentForm;
@@ -81,10 +84,32 @@ public class FormBeanName implements Extension {
     /** Has the same effect on Quarkus, which runs no portable extension. */
     @SkipIfPortableExtensionPresent(FormBeanName.class)
     public static class AtBuildTime implements BuildCompatibleExtension {
-        /** Makes the form a default bean, to which Quarkus prefers any other bean with the same name. */
+        private final Set<String> namedClasses = ConcurrentHashMap.newKeySet();
+
+        /** Records a class that has the name. This runs for all classes before {@link #giveWay} runs. */
+        @Enhancement(types = Object.class, withSubtypes = true)
+        @Priority(1)
+        public void recordDeclaration(ClassInfo type) {
+            AnnotationInfo named = type.annotation(Named.class);
+            if (named == null) {
+                return;
+            }
+            String declared = named.hasValue() ? named.value().asString() : "";
+            if (declared.isEmpty() ? JAVA_NAMES.contains(type.simpleName()) : declared.equals(NAME)) {
+                namedClasses.add(type.name());
+            }
+        }
+
+        /**
+         * Makes the form a default bean, to which Quarkus prefers any other bean with the same name. Qute rejects even
+         * such a pair of beans, so the form also loses its name if another class has it.
+         */
         @Enhancement(types = IdempotentForm.class)
-        public void makeDefaultBean(ClassConfig form) {
+        public void giveWay(ClassConfig form) {
             Quarkus.defaultBeanAnnotation().ifPresent(form::addAnnotation);
+            if (namedClasses.size() > 1) {
+                form.removeAnnotation(annotation -> annotation.name().equals(Named.class.getName()));
+            }
         }
     }
 }
