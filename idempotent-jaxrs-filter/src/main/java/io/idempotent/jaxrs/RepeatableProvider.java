@@ -20,8 +20,9 @@ import java.lang.annotation.Target;
  * assume {@code idempotent.defaults=1.3}. Below level 1.2, another caller can get a {@code Response} as it was
  * filtered for the first caller.
  *
- * <p>On the class of an entity, the annotation makes this promise for the entity's getters. Subclasses do not inherit
- * the annotation. To declare a class that you cannot annotate, list it in {@code idempotent.http.repeatable-providers}.
+ * <p>On the class of an entity, the annotation makes this promise for the entity's getters. On a CDI interceptor that
+ * runs outside {@code @Transactional}, it promises that the interceptor hides nothing. Subclasses do not inherit the
+ * annotation. To declare a class that you cannot annotate, list it in {@code idempotent.http.repeatable-providers}.
  *
  * @since 1.1.0
  */

@@ -3,6 +3,7 @@
 package io.idempotent.internal.bridge;
 
 import java.lang.reflect.Method;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.idempotent.internal.support.settings.Message;
@@ -22,6 +23,16 @@ public interface Bridge extends Attempts {
 
     /** Returns whether the named operation has {@code anonymous = ALLOW}, in its annotation or by an override. */
     boolean allowsAnonymous(String operation);
+
+    /** Returns whether the application has a {@code PrincipalResolver} bean. */
+    boolean hasPrincipalResolver();
+
+    /**
+     * Returns whether an interceptor may change or withhold the method's result after the library has stored it.
+     *
+     * @param isHarmless tells the interceptors that do not count
+     */
+    boolean mayChangeStoredResult(Method method, Class<?> beanClass, Predicate<Class<?>> isHarmless);
 
     /** Does the same as {@link #watchTransaction()}, and names the resource method that serves the current request. */
     Runnable watchTransaction(Method resourceMethod);

@@ -5,6 +5,7 @@ package io.idempotent.internal.bridge;
 import java.lang.reflect.Type;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.Bytes;
@@ -18,9 +19,9 @@ public interface ForwardingFormat extends AnswerFormat {
      * Returns the response that the method's transaction stores together with the result, or empty if there is none.
      * Duplicates do not wait for the sent response of such a result.
      *
-     * @param room the largest size of the response, in bytes
+     * @param encoder gives the response its stored form, or returns empty if the response cannot be stored
      */
-    default Optional<Bytes> responseAtCommit(Object result, int room) {
+    default Optional<Bytes> responseAtCommit(Object result, Function<Bytes, Optional<Bytes>> encoder) {
         return Optional.empty();
     }
 

@@ -252,6 +252,16 @@ public class HttpBridge implements Bridge {
     }
 
     @Override
+    public boolean hasPrincipalResolver() {
+        return callers().hasResolver();
+    }
+
+    @Override
+    public boolean mayChangeStoredResult(Method method, Class<?> beanClass, Predicate<Class<?>> isHarmless) {
+        return !OuterInterceptors.areHarmless(new BeanMethod(method, beanClass), server.get().container(), isHarmless);
+    }
+
+    @Override
     public boolean isNameless(String operation, Principal authenticated) {
         return callers().isNameless(named(operation), authenticated);
     }

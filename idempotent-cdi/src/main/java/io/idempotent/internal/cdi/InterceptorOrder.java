@@ -53,7 +53,7 @@ final class InterceptorOrder {
         }
     }
 
-    private static List<Class<?>> resolved(BeanContainer container, Annotation... bindings) {
+    static List<Class<?>> resolved(BeanContainer container, Annotation... bindings) {
         return container.resolveInterceptors(InterceptionType.AROUND_INVOKE, bindings).stream()
                 .<Class<?>>map(Interceptor::getBeanClass)
                 .toList();

@@ -105,6 +105,18 @@ public record BeanMethod(Method method, Class<?> beanClass) {
                         (element instanceof Class<?> type ? OF_CLASS.get(type) : withCarried(element)).stream());
     }
 
+    /**
+     * Returns the annotations and meta-annotations of the method, the bean class and its superclasses. Of each type, only
+     * the one nearest to the method is returned.
+     */
+    public List<Annotation> nearestAnnotations() {
+        AnnotatedElement[] classes = DeclaredTypes.superclasses(beanClass).toArray(AnnotatedElement[]::new);
+        Map<Class<?>, Annotation> nearest = new LinkedHashMap<>();
+        Stream.concat(present(method), present(classes))
+                .forEach(annotation -> nearest.putIfAbsent(annotation.annotationType(), annotation));
+        return List.copyOf(nearest.values());
+    }
+
     private static List<Annotation> withCarried(AnnotatedElement element) {
         Map<Class<?>, Annotation> found = new LinkedHashMap<>();
         Deque<AnnotatedElement> open = new ArrayDeque<>(List.of(element));
@@ -447,8 +459,7 @@ public record BeanMethod(Method method, Class<?> beanClass) {
      * annotation that applies to the method.
      */
     private List<Class<?>> exceptions(String attribute) {
-        AnnotatedElement[] classes = DeclaredTypes.superclasses(beanClass).toArray(AnnotatedElement[]::new);
-        Optional<Annotation> nearest = Stream.concat(present(method), present(classes))
+        Optional<Annotation> nearest = nearestAnnotations().stream()
                 .filter(annotation -> annotation.annotationType().getName().equals(TRANSACTIONAL))
                 .findFirst();
         return nearest.map(annotation -> List.<Class<?>>of((Class<?>[]) read(annotation, attribute)))

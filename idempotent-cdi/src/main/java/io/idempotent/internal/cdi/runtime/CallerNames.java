@@ -50,6 +50,11 @@ public final class CallerNames {
         this.rejectsNameless = settings.rejectsMissingIdentity();
     }
 
+    /** Returns whether the application has a {@link PrincipalResolver}. */
+    public boolean hasResolver() {
+        return resolver.isPresent();
+    }
+
     /** Returns whether the application or the container can identify the caller of a method without an HTTP request. */
     boolean hasSource() {
         return resolver.isPresent() || server.has(Principal.class);

@@ -43,16 +43,25 @@ public record EjbDescriptor(Map<String, ApplicationException> applicationExcepti
 
     /** Reads the descriptor of the module that contains the bean class. */
     public static EjbDescriptor of(Class<?> beanClass) {
+        return find(beanClass).orElse(NONE);
+    }
+
+    /** Returns whether the module that contains the bean class has a descriptor, or the search for one has failed. */
+    public static boolean mayExist(Class<?> beanClass) {
+        return find(beanClass).isPresent();
+    }
+
+    private static Optional<EjbDescriptor> find(Class<?> beanClass) {
         try {
             for (String location : locations(beanClass)) {
                 Optional<EjbDescriptor> found = read(location);
                 if (found.isPresent()) {
-                    return found.get();
+                    return found;
                 }
             }
-            return NONE;
+            return Optional.empty();
         } catch (IOException | XMLStreamException | IllegalArgumentException unreadable) {
-            return new EjbDescriptor(Map.of(), Optional.of(unreadable.toString()));
+            return Optional.of(new EjbDescriptor(Map.of(), Optional.of(unreadable.toString())));
         }
     }
 

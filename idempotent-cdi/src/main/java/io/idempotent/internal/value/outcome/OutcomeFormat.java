@@ -224,9 +224,10 @@ public final class OutcomeFormat {
                 && OutcomeKind.of(serialized) == OutcomeKind.RESULT
                 && http.get() instanceof ForwardingFormat format) {
             // Both share one limit, so that the response cannot make the statement too large and roll the method back.
-            Optional<Bytes> response = format.responseAtCommit(outcome, maxResult - serialized.length());
+            int room = maxResult - serialized.length();
+            Optional<Bytes> response = format.responseAtCommit(outcome, draft -> answeredWithin(room, draft));
             if (response.isPresent()) {
-                return new OutcomeWithResponse(Rule.EXACT, 0, serialized, answered(response.get())).write();
+                return new OutcomeWithResponse(Rule.EXACT, 0, serialized, response.get()).write();
             }
         }
         // Choose how duplicates wait for the first request's HTTP response. This must come after serializing the
@@ -259,6 +260,12 @@ public final class OutcomeFormat {
                 .filter(filtered -> !filtered.isWithheld() && (!isResponse() || OutcomeKind.isFailure(before)))
                 .map(filtered -> filtered.with(answered(response)))
                 .orElseGet(() -> answered(response));
+    }
+
+    /** Returns a response's outcome, unless the application's codec fails or the outcome exceeds {@code room} bytes. */
+    private Optional<Bytes> answeredWithin(int room, Bytes response) {
+        return Optional.of(answered(response))
+                .filter(encoded -> OutcomeKind.of(encoded) != OutcomeKind.GONE && encoded.length() <= room);
     }
 
     private Bytes unfiltered(@Nullable Object result) {

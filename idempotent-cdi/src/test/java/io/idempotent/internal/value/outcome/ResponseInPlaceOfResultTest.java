@@ -10,19 +10,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 import jakarta.enterprise.util.TypeLiteral;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.ResultNotStorableException;
+import io.idempotent.internal.bridge.ForwardingFormat;
 import io.idempotent.internal.value.result.JsonbResultCodec;
 import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.Beginning;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.PendingAnswer;
+import io.idempotent.spi.ResultCodec;
 import io.idempotent.spi.ServedRequest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -40,7 +45,7 @@ class ResponseInPlaceOfResultTest {
     private final OutcomeFormat forRequest = forJava.serving(request);
 
     /** Simulates a request whose JAX-RS runtime cannot serialize an entity before the commit. */
-    private static final class Request implements ServedRequest, AnswerFormat {
+    private static class Request implements ServedRequest, AnswerFormat {
         private boolean storesResponseOnly;
 
         @Override
@@ -93,6 +98,36 @@ class ResponseInPlaceOfResultTest {
         public Object replay(Beginning stored) {
             throw new UnsupportedOperationException();
         }
+    }
+
+    private static final class RequestWithDraft extends Request implements ForwardingFormat {
+        @Override
+        public Optional<Bytes> responseAtCommit(Object result, Function<Bytes, Optional<Bytes>> encoder) {
+            return encoder.apply(RESPONSE);
+        }
+    }
+
+    /** Encodes a response as so many bytes, and fails if that number is negative. */
+    private record ResponseCodec(int size) implements ResultCodec {
+        @Override
+        public byte[] write(Object value, Type type) {
+            return value instanceof byte[] ? new byte[size] : ResultCodec.json().write(value, type);
+        }
+
+        @Override
+        public Object read(byte[] content, Type type) {
+            return ResultCodec.json().read(content, type);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, true", "200, false", "-1, false"})
+    void draft_isStoredBesideTheResult_onlyIfItFitsAfterTheCodec(int encodedSize, boolean isStored) {
+        OutcomeFormat format = new OutcomeFormat("pay", new ResponseCodec(encodedSize), String.class, 200, List.of());
+
+        Bytes committed = format.serving(new RequestWithDraft()).returned("paid");
+
+        assertThat(OutcomeWithResponse.isStoredIn(committed)).isEqualTo(isStored);
     }
 
     @Test

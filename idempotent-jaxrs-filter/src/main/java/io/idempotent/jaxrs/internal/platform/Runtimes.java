@@ -32,6 +32,8 @@ public final class Runtimes {
                     + "|org\\.(slf4j|hibernate|jboss\\.logging|eclipse\\.yasson|apache\\.(logging|openejb|tomee)))\\..*"
                     + "|io\\.idempotent\\.(\\w+|jaxrs\\.IdempotencyExceptionMapper)");
 
+    private static final Pattern TRANSACTION_MANAGERS = Pattern.compile("com\\.(arjuna|ibm\\.tx)\\..*");
+
     /** Matches the responses that have a getter for their annotations. Those of two clients have none. */
     private static final Pattern WITH_ANNOTATIONS = Pattern.compile(
             "org\\.(glassfish\\.jersey\\.(?!client\\.)|jboss\\.resteasy\\.(?!microprofile\\.client\\.)).*");
@@ -62,6 +64,11 @@ public final class Runtimes {
     /** Returns {@link #isOfPlatform(String)} for the name of a loaded class, and caches the result. */
     public static boolean isOfPlatform(Class<?> type) {
         return IS_OF_PLATFORM.computeIfAbsent(type, any -> isOfPlatform(any.getName()));
+    }
+
+    /** Returns whether a CDI interceptor belongs to the runtime, its transaction manager or a common library. */
+    public static boolean isPlatformInterceptor(Class<?> type) {
+        return isOfPlatform(type) || TRANSACTION_MANAGERS.matcher(type.getName()).matches();
     }
 
     /** Returns whether a member's name shows that a JPA provider or a coverage tool has added it to its class. */

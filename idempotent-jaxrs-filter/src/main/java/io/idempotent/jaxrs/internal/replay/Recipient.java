@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 import jakarta.ws.rs.container.ContainerRequestContext;
@@ -50,9 +51,13 @@ record Recipient(String principal, String client, String exact) {
         request.setProperty(ARRIVED_HEADERS, new TreeMap<>(ResponsePath.headersOf(request)));
     }
 
+    static Optional<Principal> userOf(ContainerRequestContext request) {
+        return Optional.ofNullable(request.getSecurityContext().getUserPrincipal());
+    }
+
     static Recipient of(
-            ContainerRequestContext request, Map<String, List<String>> headers, String operation, Bridge bridge) {
-        Optional<String> name = name(request, operation, bridge);
+            ContainerRequestContext request, Supplier<Optional<Principal>> user, Map<String, List<String>> headers, String operation, Bridge bridge) {
+        Optional<String> name = name(user, operation, bridge);
         String principal = principalTag(name.orElse(""));
         if (!name.orElse("").isEmpty()) {
             return new Recipient(principal, principal, principal);
@@ -72,10 +77,10 @@ record Recipient(String principal, String client, String exact) {
      * Returns the caller's name, or "" for an anonymous caller. Returns empty for an authenticated user without a name,
      * who must not be taken for an anonymous caller.
      */
-    private static Optional<String> name(ContainerRequestContext request, String operation, Bridge bridge) {
+    private static Optional<String> name(Supplier<Optional<Principal>> lookup, String operation, Bridge bridge) {
         Optional<Principal> user = Optional.empty();
         try {
-            user = Optional.ofNullable(request.getSecurityContext().getUserPrincipal());
+            user = lookup.get();
             String name = nameOrEmpty(user, operation, bridge);
             boolean isNameless = name.isEmpty() && user.isPresent() && bridge.isNameless(operation, user.get());
             return isNameless ? Optional.empty() : Optional.of(name);

@@ -2,8 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.replay;
 
+import java.security.Principal;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.MediaType;
@@ -28,7 +30,7 @@ final class RequestFacts {
     private final Optional<DirectWriters> direct;
     private final List<MediaType> acceptable;
     private final ResultRenderer renderer;
-    private final Optional<Recipient> recipientBeforeMethod;
+    private final Supplier<Optional<Recipient>> draftRecipient;
     private volatile @Nullable Recipient recipient;
 
     /**
@@ -68,27 +70,36 @@ final class RequestFacts {
             Recipient early = identify();
             this.recipient = early.isGuest() ? null : early;
         }
-        // This early result serves only the draft, because an interceptor can still tell a PrincipalResolver the user.
-        boolean isLookedUp = mayStoreResultDraft() && !pipeline.resource().isAsynchronous();
-        this.recipientBeforeMethod = Optional.ofNullable(isLookedUp ? identify() : recipient);
-    }
-
-    private boolean mayStoreResultDraft() {
-        return policy.isExact()
-                && policy.storesResults()
-                && !pipeline.resource().method().getReturnType().isPrimitive();
-    }
-
-    private Recipient identify() {
-        return Recipient.of(request, path.headers(), operation.name(), pipeline.bridge());
+        this.draftRecipient = endpoint.allowsResultDraft() ? prepareDraftRecipient() : Optional::empty;
     }
 
     /**
-     * Returns the caller to whom a {@link ResultDraft} is bound, if that caller was known before the method ran. It is
-     * not looked up in the method's transaction, which an EJB that throws for a guest would roll back.
+     * Reads the request's user before the method's transaction, which a lookup that throws for a guest could roll back.
+     * A {@code PrincipalResolver} cannot be asked this early, because it may depend on an interceptor of the method.
      */
-    Optional<Recipient> recipientBeforeMethod() {
-        return recipientBeforeMethod;
+    private Supplier<Optional<Recipient>> prepareDraftRecipient() {
+        if (pipeline.resource().isAsynchronous() || pipeline.bridge().hasPrincipalResolver()) {
+            return () -> Optional.ofNullable(recipient);
+        }
+        try {
+            Optional<Principal> user = Recipient.userOf(request);
+            return () -> Optional.of(identify(() -> user));
+        } catch (RuntimeException unknown) {
+            return Optional::empty;
+        }
+    }
+
+    private Recipient identify() {
+        return identify(() -> Recipient.userOf(request));
+    }
+
+    private Recipient identify(Supplier<Optional<Principal>> user) {
+        return Recipient.of(request, user, path.headers(), operation.name(), pipeline.bridge());
+    }
+
+    /** Returns the caller to whom a {@link ResultDraft} is bound, or empty if this request can have no such draft. */
+    Optional<Recipient> draftRecipient() {
+        return draftRecipient.get();
     }
 
     private static Retries retries(Bridge bridge, KeyedOperation operation) {

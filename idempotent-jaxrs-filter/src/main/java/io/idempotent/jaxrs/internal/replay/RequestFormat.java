@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 import jakarta.ws.rs.container.AsyncResponse;
 
@@ -31,8 +32,8 @@ record RequestFormat(FirstRequest first, ResultRenderer format, ResponsePath pat
     }
 
     @Override
-    public Optional<Bytes> responseAtCommit(Object result, int room) {
-        return first.responseAtCommit(result, room);
+    public Optional<Bytes> responseAtCommit(Object result, Function<Bytes, Optional<Bytes>> encoder) {
+        return first.responseAtCommit(result, encoder);
     }
 
     @Override

@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
-import jakarta.interceptor.Interceptors;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.container.Suspended;
@@ -43,7 +42,6 @@ public final class Resource {
     private final Annotation[] annotations;
     private final List<MediaType> produced;
     private final boolean isAsynchronous;
-    private final boolean listsInterceptors;
 
     private Resource(Method method, Class<?> type) {
         this.method = method;
@@ -57,8 +55,6 @@ public final class Resource {
                 .filter(annotation -> seen.add(annotation.annotationType()))
                 .toArray(Annotation[]::new);
         this.produced = produced();
-        this.listsInterceptors = method.isAnnotationPresent(Interceptors.class)
-                || hierarchy(type).anyMatch(owner -> owner.isAnnotationPresent(Interceptors.class));
         this.isAsynchronous = CompletionStage.class.isAssignableFrom(method.getReturnType())
                 || Quarkus.isUni(method.getReturnType())
                 || declarations()
@@ -239,11 +235,6 @@ public final class Resource {
         return isAsynchronous && declared instanceof ParameterizedType later
                 ? later.getActualTypeArguments()[0]
                 : declared;
-    }
-
-    /** Returns whether {@code @Interceptors} applies. Such an interceptor can change a result after the commit point. */
-    boolean listsInterceptors() {
-        return listsInterceptors;
     }
 
     /** Returns whether every runtime reliably chooses the same content type if the response sets none. */

@@ -78,6 +78,7 @@ public final class ResponsePipeline {
             boolean isExact,
             boolean isStrict,
             boolean storesResults,
+            boolean allowsResultDraft,
             ProviderChain chain,
             Optional<MethodAnalysis> analysis,
             ReplayAccessCheck rights,
@@ -172,11 +173,14 @@ public final class ResponsePipeline {
             if (bridge.isReplayExact()) {
                 warnOfUnobservedFilters(chain);
             }
+            boolean storesResults = bridge.findStoringResults(resource.method(), resource.type()).isPresent();
+            boolean allowsResultDraft = storesResults && bridge.isReplayExact()
+                    && !resource.method().getReturnType().isPrimitive()
+                    && !bridge.mayChangeStoredResult(resource.method(), resource.type(), classifier::isRepeatableInterceptor);
             known = new Endpoint(
                     bridge.isReplayExact(),
                     isStrict,
-                    bridge.findStoringResults(resource.method(), resource.type())
-                            .isPresent(),
+                    storesResults, allowsResultDraft,
                     chain,
                     isStrict ? Optional.empty() : Optional.of(analysis(chain)),
                     ReplayAccessCheck.ofApplication(),

@@ -23,8 +23,8 @@ record ResultDraft(Recipient recipient, StoredResponse response, Bytes content) 
 
     /** Serializes a result. Returns empty if the caller or the response cannot be known before the commit. */
     static Optional<ResultDraft> of(Object result, String resultDigest, ResponseTraits traits, RequestFacts facts) {
-        Optional<Recipient> caller = facts.recipientBeforeMethod();
-        if (caller.isEmpty() || facts.pipeline().resource().listsInterceptors()) {
+        Optional<Recipient> caller = facts.draftRecipient();
+        if (caller.isEmpty()) {
             return Optional.empty();
         }
         // A runtime can have a writer that turns any object into text, and yet send JSON if the method names no type.

@@ -47,7 +47,7 @@ class RecipientTest {
     }
 
     private static Recipient recipient(ContainerRequestContext request, Bridge bridge) {
-        return Recipient.of(request, ResponsePath.headersOf(request), "order", bridge);
+        return Recipient.of(request, () -> Recipient.userOf(request), ResponsePath.headersOf(request), "order", bridge);
     }
 
     private static List<Audience> sharedBy(Recipient first, Recipient second) {

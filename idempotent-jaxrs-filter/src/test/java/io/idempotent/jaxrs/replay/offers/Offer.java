@@ -83,6 +83,7 @@ final class Offer {
         RESULT,
         ESTIMATE,
         PLAIN,
+        GUARDED,
         ALLOWING_GUESTS
     }
 

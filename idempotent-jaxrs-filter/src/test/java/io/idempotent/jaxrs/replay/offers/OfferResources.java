@@ -5,6 +5,7 @@ package io.idempotent.jaxrs.replay.offers;
 import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -25,6 +26,7 @@ import io.idempotent.AnonymousAccess;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.Recovery;
+import io.idempotent.jaxrs.RepeatableProvider;
 import io.idempotent.jaxrs.replay.offers.Prices.Declined;
 import io.idempotent.jaxrs.replay.offers.Prices.Estimate;
 import io.idempotent.jaxrs.replay.offers.Prices.Quote;
@@ -53,6 +55,7 @@ public final class OfferResources {
 
         @POST
         @Path("PLAIN/{id}")
+        @Logged
         @Transactional
         public Prices.Articles plain(@PathParam("id") String id) {
             return (Prices.Articles) Offer.current().run();
@@ -73,6 +76,14 @@ public final class OfferResources {
     @Idempotent(key = "#{id}", replayOn = Declined.class)
     @ApplicationScoped
     public static class Unfiltered extends FurtherMethods {
+        @POST
+        @Path("GUARDED/{id}")
+        @Guarded
+        @Transactional
+        public Prices.Articles guarded(@PathParam("id") String id) {
+            return (Prices.Articles) Offer.current().run();
+        }
+
         @POST
         @Path("HEADER_KEY/{id}")
         @Idempotent(type = KeyType.HEADER, anonymous = AnonymousAccess.ALLOW, replayOn = Declined.class)
@@ -190,8 +201,46 @@ public final class OfferResources {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface AfterCommit {}
 
-    /** Runs outside the library's interceptors and the transaction, as an EJB container does. */
+    @InterceptorBinding
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Guarded {}
+
+    /** Is an undeclared interceptor of the application, between the library's first interceptor and the transaction. */
+    @Guarded
+    @Interceptor
+    @Priority(Interceptor.Priority.PLATFORM_BEFORE + 190)
+    public static class Guard {
+        @AroundInvoke
+        Object call(InvocationContext call) throws Exception {
+            Object result = call.proceed();
+            if (result.equals(new Prices.Articles(Set.of("secret")))) {
+                throw RetryRules.failure(500);
+            }
+            return result;
+        }
+    }
+
+    @InterceptorBinding
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Logged {}
+
+    /** Is an undeclared interceptor with an application's usual priority, which lies inside the transaction. */
+    @Logged
+    @Interceptor
+    @Priority(Interceptor.Priority.APPLICATION)
+    public static class Log {
+        @AroundInvoke
+        Object call(InvocationContext call) throws Exception {
+            return call.proceed();
+        }
+    }
+
+    /**
+     * Runs outside the library's interceptors and the transaction, as an EJB container does. It is declared, so that it
+     * counts as a part of the platform.
+     */
     @AfterCommit
+    @RepeatableProvider
     @Interceptor
     @Priority(Interceptor.Priority.PLATFORM_BEFORE)
     public static class Container {

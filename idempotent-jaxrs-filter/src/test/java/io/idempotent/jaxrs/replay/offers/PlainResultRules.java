@@ -140,6 +140,15 @@ interface PlainResultRules {
     }
 
     @Test
+    default void resultThatAnOuterInterceptorWithholds_reachesNoRetry() {
+        Offer secret = new Offer(Behind.NONE, Endpoint.GUARDED).returning(() -> new Articles(Set.of("secret")));
+        Offer open = new Offer(Behind.NONE, Endpoint.GUARDED).returning(() -> new Articles(Set.of("tea")));
+
+        assertThat(List.of(secret.to(CLERK), secret.to(CLERK))).containsExactly("500 failed", GONE);
+        assertThat(List.of(open.to(CLERK), open.to(CLERK))).containsOnly("200 {\"names\":[\"tea\"]}");
+    }
+
+    @Test
     default void resultThatLeavesNoRoomForADraft_hasItsResponseStoredLater() {
         String name = "n".repeat(OfferServer.MAX_BODY * 3 / 4);
         Offer sent = articles(Behind.NONE, name);
