@@ -10,9 +10,15 @@ export interface FetchOnceOptions {
   newKey?: (() => string | PromiseLike<string>) | undefined;
   /**
    * Asks the user whether to risk a second request. The default is the browser's `confirm`. If the user declines, the
-   * call throws {@link AlreadySubmitted}, or returns the replay if the server has one for an equal request.
+   * call throws {@link AlreadySubmitted}.
    */
   confirmNew?: (() => boolean | PromiseLike<boolean>) | undefined;
+  /**
+   * Asks the user whether to repeat an equal request that has succeeded, if this call may be a new order instead of a
+   * retry. The default is the browser's `confirm`. If the user declines, or a worker lacks this option, the call
+   * returns the replay.
+   */
+  confirmRepeat?: (() => boolean | PromiseLike<boolean>) | undefined;
   /** The header in which the server expects the key. The default is `Idempotency-Key`. */
   keyHeader?: string | undefined;
   /** The scope that {@link withKeyScope} has passed to its handler. */
@@ -36,7 +42,7 @@ export function fetchToken(url: RequestInfo | URL, init?: RequestInit): Promise<
 /**
  * Runs the handler of a click that sends several requests, and returns its result. Requests with the option `scope`
  * retain their keys until the handler has returned and all of them have succeeded. So after a failure, the next click
- * gets replays of the requests that have already run.
+ * gets replays of the requests that have already run. If that click omits a request, the request's key stays.
  *
  * @param name names the button, and must be the same for each of its clicks
  */

@@ -4,7 +4,7 @@
 // The browser client of Idempotent for Jakarta EE. The file fetch-once.d.ts documents its exports.
 
 /** @import * as Api from "./fetch-once.js" */
-/** @import { AngularResponse, Call, KeySlot, Reply, StoredKey, Transport, Turn } from "./internal.js" */
+/** @import { AngularResponse, Call, KeySlot, Question, Reply, StoredKey, Transport, Turn } from "./internal.js" */
 
 const DOUBLE_CLICK_MILLIS = 500;
 // After this time, an equal request may be a new order instead of a retry.
@@ -106,8 +106,13 @@ export function interceptOnce(request, next, options = {}) {
 
 /** @type {<R>(transport: Transport<R>, options: Api.FetchOnceOptions) => Promise<Reply<R>>} */
 async function submit(transport, options) {
-  const { action, scope, confirmNew, user = null, newKey = randomKey, keyHeader = "Idempotency-Key" } = options;
-  const ask = async (/** @type {string} */ question) => (confirmNew ? confirmNew() : confirm(question));
+  const { action, scope, user = null, newKey = randomKey, keyHeader = "Idempotency-Key" } = options;
+  const {
+    confirmNew = () => confirm(MAY_HAVE_SUCCEEDED),
+    // A worker has no dialog, so its call returns the replay.
+    confirmRepeat = () => globalThis.confirm?.(HAS_SUCCEEDED),
+  } = options;
+  const ask = async (/** @type {Question} */ question) => (question === "new" ? confirmNew() : confirmRepeat());
   const call = { ...transport, user, newKey, keyHeader, ask };
   if (scope instanceof Click) return scope.submit(call, action);
   if (scope !== undefined) throw new TypeError("The option scope must be the argument of withKeyScope's handler.");
@@ -170,7 +175,7 @@ async function send(call, slot) {
 
 /** @type {typeof send} */
 async function askAndSendAsNew(call, slot) {
-  if (!(await call.ask(MAY_HAVE_SUCCEEDED))) throw new AlreadySubmitted();
+  if (!(await call.ask("new"))) throw new AlreadySubmitted();
   return sendAsNew(call, slot);
 }
 
@@ -191,7 +196,7 @@ async function retry(call, slot, { key, retryUntil = 0 }) {
   const reply = await call.send(call.keyHeader, key);
   if (reply.response.ok) {
     const mayBeNewOrder = isReplay(reply) && Date.now() > retryUntil;
-    if (mayBeNewOrder && (await call.ask(HAS_SUCCEEDED))) return sendAsNew(call, slot);
+    if (mayBeNewOrder && (await call.ask("repeat"))) return sendAsNew(call, slot);
     // The request may have timed out during the question. The page then shows a failure, so the key must stay.
     call.request.signal.throwIfAborted();
     slot.confirm();
@@ -230,7 +235,7 @@ function randomKey() {
 class Click {
   /** @type {Map<string, "running" | "succeeded" | "failed">} */
   #outcomes = new Map();
-  /** @type {Map<string, Promise<boolean>>} */
+  /** @type {Map<Question, Promise<boolean>>} */
   #answers = new Map();
   /** @type {Promise<unknown>[]} */
   #replies = [];
@@ -241,7 +246,7 @@ class Click {
   /** @param {ScopeKeys} keys */
   constructor(keys) {
     this.#keys = keys;
-    this.#earlierIds = keys.storedIds();
+    this.#earlierIds = keys.pendingIds();
     keys.enter();
   }
 
@@ -262,6 +267,8 @@ class Click {
     const isDecided = hasReturned && failed.every((id) => this.#keys.isRejected(id));
     // A handler that has sent nothing, for example because its form is invalid, says nothing about earlier clicks.
     if (ids.length > 0) {
+      // An overlapping click may have ended the scope in the meantime.
+      for (const id of ids) this.#keys.markPending(id);
       if (!isDecided) this.#keys.save();
       else if (failed.length === 0) this.#keys.end(ids);
       // The handler has either given up or ignored a rejection, so only the user knows what the next click means.
@@ -281,6 +288,7 @@ class Click {
       !isRecognized && this.#earlierIds.some((other) => other.startsWith(endpoint) && !this.#outcomes.has(other));
 
     this.#outcomes.set(id, "running");
+    this.#keys.markPending(id);
     let reply;
     try {
       reply = await takeTurn(call, { ...this.#keys.slot(id), mayBeEdit });
@@ -303,7 +311,7 @@ class Click {
     }
   }
 
-  /** @type {(call: Call<unknown>, question: string) => Promise<boolean>} */
+  /** @type {(call: Call<unknown>, question: Question) => Promise<boolean>} */
   #askOnce(call, question) {
     const answer = this.#answers.get(question) ?? call.ask(question);
     this.#answers.set(question, answer);
@@ -315,6 +323,8 @@ class Click {
 class ScopeKeys {
   /** @type {Map<string, StoredKey | null>} The value is null if the request was rejected. */
   #keys;
+  /** @type {Set<string>} The keys of these requests are not stored, because only a double click can need them. */
+  #endedIds = new Set();
   #name;
   #item;
   #clicks = 0;
@@ -354,8 +364,14 @@ class ScopeKeys {
   }
 
   /** Returns the ids of the requests that may have run since the scope last ended. */
-  storedIds() {
-    return readItem(this.#item) ? [...this.#keys.keys()].filter((id) => !this.isRejected(id)) : [];
+  pendingIds() {
+    return this.#storedEntries().flatMap(([id, key]) => (key && !key.isLeftOver ? [id] : []));
+  }
+
+  /** @param {string} id */
+  markPending(id) {
+    this.#endedIds.delete(id);
+    delete this.#keys.get(id)?.isLeftOver;
   }
 
   /** @param {string} id */
@@ -364,7 +380,8 @@ class ScopeKeys {
   }
 
   save() {
-    writeItem(this.#item, [...this.#keys]);
+    const entries = this.#storedEntries();
+    writeItem(this.#item, entries.length > 0 ? entries : null);
   }
 
   askBeforeReplays() {
@@ -374,10 +391,26 @@ class ScopeKeys {
     this.save();
   }
 
-  /** @param {string[]} ids identify the requests of the click that has succeeded */
+  /**
+   * Forgets the keys of a click that has succeeded. The keys that only failed clicks have sent stay. A later request
+   * with such a key can be a retry or a new order, so the user is asked about its replay.
+   *
+   * @param {string[]} ids identify the requests of the click that has succeeded
+   */
   end(ids) {
-    writeItem(this.#item, null);
-    if (this.#clicks === 1) this.#keys = new Map([...this.#keys].filter(([id]) => ids.includes(id)));
+    if (this.#clicks === 1) {
+      this.#keys = new Map(this.#storedEntries());
+      this.#endedIds.clear();
+    }
+    for (const [id, key] of this.#storedEntries()) {
+      if (!key || ids.includes(id)) this.#endedIds.add(id);
+      else this.#keys.set(id, { ...key, retryUntil: 0, isLeftOver: true });
+    }
+    this.save();
+  }
+
+  #storedEntries() {
+    return [...this.#keys].filter(([id]) => !this.#endedIds.has(id));
   }
 }
 

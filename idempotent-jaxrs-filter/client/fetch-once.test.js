@@ -147,6 +147,53 @@ for (const [next, expected] of Object.entries({ cb: "bc", abc: "abc", bcA: "Abc"
   });
 }
 
+for (const [kind, failed, next, omitted] of [
+  ["with actions", "b", "c", "b"],
+  ["sequential", "ab", "a", "b"],
+  ["sequential", "ab", "b", "a"],
+]) {
+  for (const agrees of [false, true]) {
+    test(`scope: ${failed} fails, ${next} succeeds, and ${omitted} asks the user, who answers ${agrees}`, async () => {
+      faults = { b: "lost" };
+      userAgrees = agrees;
+      const clickAndReload = (items) => checkout(items, HANDLERS[kind]).then(loadPage);
+      // The unrelated order z needs no question.
+      for (const items of [failed, next, "z"]) await clickAndReload(items);
+      const ordered = [...new Set(`${failed}${next}z`)];
+      assertOutcome(ordered.join(""), 0);
+      await clickAndReload(omitted);
+      assertOutcome([...ordered, agrees ? omitted : ""].sort().join(""), 1);
+      assert.deepEqual(Object.keys(sessionStorage), []);
+    });
+  }
+}
+
+test("scope: an omitted request that has never run needs no question", async () => {
+  faults = { b: 503 };
+  for (const items of ["ab", "a", "b"]) await checkout(items);
+  assertOutcome("ab", 0);
+});
+
+test("scope: if an omitted request fails again, its edit needs the user's consent", async () => {
+  faults = { b: 503 };
+  for (const items of ["ab", "a"]) await checkout(items);
+  faults = { b: "lost" };
+  for (const items of ["b", "B"]) await checkout(items);
+  assertOutcome("ab", 1);
+});
+
+test("scope: a failed click retains a key that an overlapping click has ended", async () => {
+  faults = { b: "lost" };
+  await client.withKeyScope("checkout", async (scope) => {
+    await order("a", { scope });
+    await checkout("a");
+    await assert.rejects(order("b", { scope }));
+  });
+  await loadPage();
+  await checkout("ab");
+  assertOutcome("ab", 0);
+});
+
 test("scope: if the handler returns despite a rejection, the next click asks", async () => {
   faults = { b: 409 };
   await checkout("ab", HANDLERS["catching its errors"]);
@@ -190,6 +237,37 @@ test("an old key that has never run needs no question", async () => {
   assertOutcome("a", 0);
 });
 
+const OLD_KEYS = {
+  "an old key": () => mock.timers.tick(HOUR),
+  "a key of 1.5.0"() {
+    sessionStorage[`fetchOnce POST ${ORDERS}`] = JSON.stringify({ key: [...records.keys()][0], user: null });
+  },
+};
+
+for (const [kind, makeKeyOld] of Object.entries(OLD_KEYS)) {
+  for (const [option, expected, questions] of [
+    ["confirmNew", "a", 1],
+    ["confirmRepeat", "aa", 0],
+  ]) {
+    test(`with ${kind}, an equal request whose ${option} agrees results in ${expected}`, async () => {
+      faults = { a: "lost" };
+      await assert.rejects(post("a"));
+      makeKeyOld();
+      await order("a", { [option]: () => true });
+      assertOutcome(expected, questions);
+    });
+  }
+}
+
+test("a worker, which has no dialog, gets the replay for an old key", async () => {
+  delete globalThis.confirm;
+  faults = { a: "lost" };
+  await assert.rejects(post("a"));
+  mock.timers.tick(HOUR);
+  await order("a", { confirmNew: () => true });
+  assert.deepEqual(orders, ["a"]);
+});
+
 test("a failed retry does not make an old key young", async () => {
   faults = { a: "lost" };
   await assert.rejects(post("a"));
@@ -207,7 +285,7 @@ test("a timeout during the question leaves the key", async () => {
   mock.timers.tick(HOUR);
   const timeout = new AbortController();
   const init = { method: "POST", body: "a", signal: timeout.signal };
-  await assert.rejects(client.fetchOnce(ORDERS, init, { confirmNew: () => timeout.abort() }));
+  await assert.rejects(client.fetchOnce(ORDERS, init, { confirmRepeat: () => timeout.abort() }));
   await order("a");
   assertOutcome("a", 1);
 });

@@ -16,8 +16,11 @@ export interface Call<R> extends Transport<R> {
   user: StoredKey["user"];
   keyHeader: string;
   newKey(): string | PromiseLike<string>;
-  ask(question: string): Promise<boolean>;
+  ask(question: Question): Promise<boolean>;
 }
+
+/** Selects the option `confirmNew` or `confirmRepeat`. */
+export type Question = "new" | "repeat";
 
 export interface Reply<R> {
   response: R & ResponseHead;
@@ -48,6 +51,8 @@ export interface StoredKey {
   user: string | number | null;
   /** Until this time, an equal request counts as a retry without a question. The keys of 1.5.0 have no time. */
   retryUntil?: number;
+  /** Whether the scope has ended without this request. Other requests then no longer count as its edits. */
+  isLeftOver?: boolean;
 }
 
 interface ResponseHead {
