@@ -19,7 +19,7 @@ import jakarta.inject.Named;
 public class Basket implements Serializable {
     private static final long serialVersionUID = 1L;
 
-    record Taken(List<String> articles) {}
+    record Taken(List<String> articles, List<String> basket) {}
 
     @Inject
     @SuppressWarnings("serial") // The container's events are serializable.
@@ -39,11 +39,12 @@ public class Basket implements Serializable {
     public synchronized List<String> take() {
         List<String> all = List.copyOf(articles);
         all.forEach(articles::remove);
-        taken.fire(new Taken(all));
+        taken.fire(new Taken(all, articles));
         return all;
     }
 
-    void putBack(@Observes(during = TransactionPhase.AFTER_FAILURE) Taken failed) {
-        articles.addAll(failed.articles());
+    /** This observer is static, because a timeout can roll back on a thread that has no session. */
+    static void putBack(@Observes(during = TransactionPhase.AFTER_FAILURE) Taken failed) {
+        failed.basket().addAll(failed.articles());
     }
 }
