@@ -2,7 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.batches;
 
+import java.util.HashMap;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -10,9 +12,12 @@ import java.util.function.Supplier;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 
+import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.IdempotentOperation.ItemAction;
+import io.idempotent.KeyedCall;
 import io.idempotent.StoreUnavailableException;
+import io.idempotent.TransactionBoundary;
 import io.idempotent.calls.StoreKind;
 import io.idempotent.spi.Transition;
 import io.idempotent.testing.StoreBean;
@@ -22,6 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static io.idempotent.CallResult.Status.FAILED;
@@ -99,6 +105,48 @@ class CustomStoreBatchTest extends CallResultsContract {
 
         assertThat(rows()).isEqualTo(2);
         assertEvents(Outcome.EXECUTED, Outcome.FREED, Outcome.EXECUTED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"b, 1", "a b, 2"})
+    void failoverThatLeavesANestedKeyLocked_blamesNoItem(String orders, int expectedRuns) {
+        Supplier<Transition> lost = () -> Transition.unavailable(new IllegalStateException("failover"));
+        AtomicInteger runs = new AtomicInteger();
+        ItemAction<String> pay = nestedCall(runs, Map.of("complete", lost, "release", lost));
+
+        assertThatThrownBy(() -> each(at("b", pay), orders.split(" ", -1)))
+                .isInstanceOf(StoreUnavailableException.class)
+                .hasMessageContaining("'pay-");
+        assertThat(runs).hasValue(expectedRuns);
+    }
+
+    @Test
+    void failoverThatLeavesANestedKeyFree_doesNotEndTheBatch() throws Exception {
+        Supplier<Transition> lost = () -> Transition.unavailable(new IllegalStateException("failover"));
+        ItemAction<String> pay = nestedCall(new AtomicInteger(), Map.of("complete", lost));
+
+        assertThat(each(at("b", pay), "a", "b")).containsExactly(RAN, RAN);
+    }
+
+    /** Returns a callback that calls an operation which reserves its key. Its first run ends with the given replies. */
+    private ItemAction<String> nestedCall(AtomicInteger runs, Map<String, Supplier<?>> firstReplies) {
+        KeyedCall<Void> pay = application
+                .bean(Idempotency.class)
+                .operation("pay-" + UUID.randomUUID())
+                .transaction(TransactionBoundary.REQUIRES_NEW)
+                .build()
+                .key("payment");
+        return order -> {
+            boolean isFirst = runs.incrementAndGet() == 1;
+            try {
+                pay.run(() -> replace(isFirst ? firstReplies : Map.of()));
+            } finally {
+                // A release keeps failing, so that its retry in the background cannot free the key during the test.
+                Map<String, Supplier<?>> laterReplies = new HashMap<>(firstReplies);
+                laterReplies.remove("complete");
+                replace(laterReplies);
+            }
+        };
     }
 
     @Test

@@ -172,6 +172,7 @@ final class Batch<E> {
             return canRollBack.get();
         } catch (Exception failure) {
             failures.requireRepeatable(batch, failure);
+            failures.remember(failure);
             recordTimeout(batch, failure);
             hasMetHeldKey = failure instanceof OperationInProgressException;
             if (batch.phase() == BatchDriver.Phase.RUNNING && !failures.isConflict(failure)) {

@@ -2,7 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi.builder;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.idempotent.CallResult.Status;
 import io.idempotent.IdempotencyException;
@@ -23,9 +27,9 @@ import io.idempotent.spi.Acquisition;
 /**
  * Distinguishes the failure of one item from a failure that ends the whole batch, such as an outage of the store. The
  * methods throw for the second kind. An outage must not be reported as a failed item, because a message consumer would
- * give up on that item's message.
+ * give up on that item's message. An instance serves one batch, on one thread.
  */
-record BatchFailures(Operation operation) {
+final class BatchFailures {
     private static final Set<Refusal> OF_NO_ITEM =
             Set.of(Refusal.UNAVAILABLE, Refusal.INVALID_OPERATION, Refusal.LEASE_LOST);
 
@@ -33,6 +37,20 @@ record BatchFailures(Operation operation) {
             "the transaction timed out while an item of runEach() was running, so that item has failed. Some pools"
                     + " commit what is written after a timeout: check its data before you retry it, and raise the"
                     + " transaction timeout";
+
+    private final Operation operation;
+
+    /** The rejections of earlier tries for which no item was to blame, by the name of their operation. */
+    private final Map<String, IdempotencyException> earlierRejections = new HashMap<>();
+
+    BatchFailures(Operation operation) {
+        this.operation = operation;
+    }
+
+    /** Remembers the failure of a try whose items may run again. */
+    void remember(Exception failure) {
+        rejectionsOfNoItem(failure).forEach(rejection -> earlierRejections.put(rejection.operation(), rejection));
+    }
 
     /**
      * Logs a warning, and returns the exception to report for an item whose transaction timed out. If the store is
@@ -85,23 +103,41 @@ record BatchFailures(Operation operation) {
         if (batch.phase() == Phase.RUNNING && batch.isStoreUnavailable()) {
             throw unavailable(failure);
         }
+        throwIfLockedByEarlierTry(failure);
         return Status.FAILED;
+    }
+
+    /** An outage can leave the key of a nested call locked. The item that then meets this key is not to blame. */
+    private void throwIfLockedByEarlierTry(Exception failure) {
+        for (Throwable cause : Problem.causes(failure).toList()) {
+            if (cause instanceof OperationInProgressException locked) {
+                IdempotencyException earlier = earlierRejections.get(locked.operation());
+                if (earlier != null) {
+                    throw earlier;
+                }
+            }
+        }
     }
 
     /** Throws if the exception shows that no item is to blame, for example after an outage or an interrupt. */
     void throwIfNoItemIsAtFault(Exception failure) throws Exception {
         requireNoInterrupt(failure);
-        for (Throwable cause : Problem.causes(failure).toList()) {
-            if (cause instanceof IdempotencyException rejection
-                    && OF_NO_ITEM.contains(rejection.refusal())
-                    && !(rejection instanceof TransactionLostException)
-                    && !isLostClaim(rejection)) {
-                throw rejection;
-            }
+        Optional<IdempotencyException> rejection = rejectionsOfNoItem(failure).findFirst();
+        if (rejection.isPresent()) {
+            throw rejection.get();
         }
         if (SqlFailures.isOutage(failure) || isConflict(failure)) {
             throw unavailable(failure);
         }
+    }
+
+    private Stream<IdempotencyException> rejectionsOfNoItem(Exception failure) {
+        return Problem.causes(failure)
+                .filter(IdempotencyException.class::isInstance)
+                .map(IdempotencyException.class::cast)
+                .filter(rejection -> OF_NO_ITEM.contains(rejection.refusal())
+                        && !(rejection instanceof TransactionLostException)
+                        && !isLostClaim(rejection));
     }
 
     /** Returns whether a custom store's database has aborted the transaction in favor of another one. */
@@ -110,9 +146,13 @@ record BatchFailures(Operation operation) {
                 && Problem.causes(failure).anyMatch(store::abortedByConflict);
     }
 
-    /** Returns whether an item has run and is rolled back, and the store responds, as it would after a failover. */
+    /**
+     * Returns whether an item has run and is rolled back, and the store responds, as it would after a failover. Returns
+     * false if a nested operation has met the outage, because the rollback does not release a key that it has reserved.
+     */
     boolean mayBeFailover(BatchDriver batch, Exception failure) {
         return !isInterrupt(failure)
+                && rejectionsOfNoItem(failure).map(IdempotencyException::operation).allMatch(operation.name()::equals)
                 && switch (batch.phase()) {
                     case CLAIMING -> false;
                     case RUNNING -> !batch.isStoreUnavailable();

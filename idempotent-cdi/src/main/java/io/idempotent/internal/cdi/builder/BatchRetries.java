@@ -78,6 +78,7 @@ sealed interface BatchRetries {
             if (failed.timedOutCall().isPresent()) {
                 return false;
             }
+            failures.remember(failure);
             if (failures.isConflict(failure)) {
                 return pausesAfterConflict();
             }
