@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
+import io.idempotent.testkit.StoreFixture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -45,15 +46,15 @@ public abstract class StoreContract {
     protected abstract void end(Digest digest);
 
     /**
-     * Lets time pass on the store's clock, for the tests with the tag {@code real-time}. This method sleeps. If your
-     * test controls that clock, advance it instead.
-     *
-     * @param time how much time must pass
-     * @throws InterruptedException if the sleep is interrupted
-     * @since 1.6.0
+     * Lets time pass on the store's clock, for the tests with the tag {@code real-time}. Only {@link StoreFixture}
+     * declares the method to override, because Kotlin rejects a class that inherits two implementations of a method.
      */
-    public void letStoreTimePass(Duration time) throws InterruptedException {
-        Thread.sleep(time.toMillis());
+    private void letTimePass(Duration time) throws InterruptedException {
+        if (this instanceof StoreFixture fixture) {
+            fixture.letStoreTimePass(time);
+        } else {
+            Thread.sleep(time.toMillis());
+        }
     }
 
     protected static Digest anyDigest() {
@@ -565,7 +566,7 @@ public abstract class StoreContract {
         }
         Hold completed = finish(reserveFor(anyDigest(), lease), keep("done"));
 
-        letStoreTimePass(lease.plus(SHORTEST_TIME));
+        letTimePass(lease.plus(SHORTEST_TIME));
 
         assertThat(leaseOf(renewed)).isGreaterThan(lease);
         assertSucceeded(replayOf(completed), "done");
@@ -581,7 +582,7 @@ public abstract class StoreContract {
         Hold stopwatch = reserveFor(anyDigest(), LONGEST_LEASE);
         Duration before = leaseOf(stopwatch);
 
-        letStoreTimePass(SHORTEST_TIME.multipliedBy(2));
+        letTimePass(SHORTEST_TIME.multipliedBy(2));
 
         // A test may have stopped the store's clock, and then nothing expires.
         boolean hasClockMoved = before.minus(leaseOf(stopwatch)).compareTo(SHORTEST_TIME) > 0;

@@ -67,14 +67,14 @@ record ModelFixture(ModelDatabase database, ModelStore store) implements StoreFi
     }
 
     private StoreContract storeContract() {
-        return new StoreContract() {
+        class OnModelClock extends StoreContract implements StoreFixture {
             @Override
-            protected IdempotencyStore store() {
+            public IdempotencyStore store() {
                 return store;
             }
 
             @Override
-            protected void end(Digest digest) {
+            public void end(Digest digest) {
                 ModelFixture.this.end(digest);
             }
 
@@ -82,7 +82,8 @@ record ModelFixture(ModelDatabase database, ModelStore store) implements StoreFi
             public void letStoreTimePass(Duration time) {
                 database.advanceClock(time);
             }
-        };
+        }
+        return new OnModelClock();
     }
 
     private FaultContract faultContract(Duration longestStep) {

@@ -10,6 +10,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.idempotent.spi.IdempotencyStore;
+import io.idempotent.spi.StoreContract;
+import io.idempotent.testkit.StoreFixture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,6 +35,19 @@ class WrongStoresTest {
         assertThat(IdempotencyStore.class.getMethods())
                 .extracting(Method::getName)
                 .isSubsetOf(cases().map(Mistake.Case::method).toList());
+    }
+
+    /** Kotlin rejects a test class that inherits an implementation of the same method from both types. */
+    @Test
+    void storeContract_declaresNoDefaultMethodOfTheFixture() {
+        List<String> defaults = Stream.of(StoreFixture.class.getMethods())
+                .filter(Method::isDefault)
+                .map(Method::getName)
+                .toList();
+
+        assertThat(StoreContract.class.getDeclaredMethods())
+                .extracting(Method::getName)
+                .doesNotContainAnyElementsOf(defaults);
     }
 
     @Test
