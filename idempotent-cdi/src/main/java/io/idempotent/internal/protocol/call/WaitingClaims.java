@@ -18,7 +18,6 @@ import java.util.function.LongSupplier;
 import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.protocol.store.CustomStore;
 import io.idempotent.spi.Acquisition;
-import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
 
@@ -38,7 +37,7 @@ final class WaitingClaims {
     private static final Duration QUEUE_TIMEOUT = Duration.ofMillis(100);
     private static final Duration READ_TIMEOUT = Duration.ofMillis(500);
 
-    /** After a late read, calls claim at once for this time, so that an exhausted pool does not delay each of them. */
+    /** After a late or failed read, calls claim at once for this time, so that an exhausted pool delays few of them. */
     private static final Duration BACK_OFF = Duration.ofSeconds(10);
 
     private final Executor background;
@@ -81,16 +80,20 @@ final class WaitingClaims {
 
     /** Returns empty if the read fails or is late. */
     private Optional<Acquisition> committedRecord(Call call) {
+        CustomStore store = (CustomStore) call.operation().store();
         Reservation wanted = call.reservation(Owner.fresh());
         try {
             if (!reads.tryAcquire(QUEUE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new TimeoutException();
             }
-            Future<Acquisition> read =
-                    CompletableFuture.supplyAsync(() -> inspect(call.operation().store(), wanted), background);
-            return Optional.of(read.get(READ_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS));
+            Future<Acquisition> read = CompletableFuture.supplyAsync(() -> inspect(store, wanted), background);
+            Acquisition reply = read.get(READ_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+            if (!reply.isUnavailable()) {
+                return Optional.of(reply);
+            }
+            backOff();
         } catch (TimeoutException | ExecutionException noReply) {
-            endOfBackOff.set(ticker.getAsLong() + BACK_OFF.toNanos());
+            backOff();
         } catch (RejectedExecutionException notStarted) {
             reads.release();
         } catch (InterruptedException interrupted) {
@@ -99,9 +102,13 @@ final class WaitingClaims {
         return Optional.empty();
     }
 
-    private Acquisition inspect(IdempotencyStore store, Reservation wanted) {
+    private void backOff() {
+        endOfBackOff.set(ticker.getAsLong() + BACK_OFF.toNanos());
+    }
+
+    private Acquisition inspect(CustomStore store, Reservation wanted) {
         try {
-            return store.inspect(wanted.digest(), stored -> wanted.matches(stored, Optional.empty()));
+            return store.inspectUnreported(wanted.digest(), stored -> wanted.matches(stored, Optional.empty()));
         } finally {
             reads.release();
         }

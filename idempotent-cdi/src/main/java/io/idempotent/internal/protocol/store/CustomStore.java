@@ -52,6 +52,14 @@ public final class CustomStore implements IdempotencyStore {
         return reported("inspect", bean.inspect(digest, matches));
     }
 
+    /**
+     * Inspects a record for a call that can do without the reply, and reports no failure. That call may hold the last
+     * connection of the store's pool, so that a probe would fail although the store is up.
+     */
+    public Acquisition inspectUnreported(Digest digest, Predicate<Fingerprint> matches) {
+        return bean.inspect(digest, matches);
+    }
+
     @Override
     public Transition complete(Hold hold, Completion completion) {
         return transition("complete", () -> bean.complete(hold, completion));

@@ -79,6 +79,13 @@ class WaitingClaimsTest {
         return application.plain(duplicate, () -> "duplicate");
     }
 
+    private void runTwoFirstCalls() throws Exception {
+        for (int key : List.of(2, 3)) {
+            Call other = new Call(call.operation(), application.call(key).digest(), Fingerprint.NONE, call.origin());
+            assertThat(application.plain(other, () -> "ran")).isEqualTo("ran");
+        }
+    }
+
     @BeforeEach
     void beginCallersTransaction() {
         application.backgroundExecutor = Runnable::run;
@@ -141,6 +148,20 @@ class WaitingClaimsTest {
         assertThat(log.warnings()).isEmpty();
     }
 
+    @Test
+    void poolTimeoutOfTheRead_isNoOutage_andTheNextCallDoesNotRead() throws Exception {
+        AtomicInteger reads = new AtomicInteger();
+        replacedReplies.put("inspect", () -> {
+            reads.incrementAndGet();
+            return Acquisition.unavailable(new IllegalStateException("no free connection"));
+        });
+
+        runTwoFirstCalls();
+
+        assertThat(log.warnings()).isEmpty();
+        assertThat(reads).hasValue(1);
+    }
+
     /** The caller holds the only connection of the store's pool, so each read waits until this test has ended. */
     @Test
     void exhaustedPool_delaysOneCallBriefly_andTheNextNotAtAll() throws Exception {
@@ -150,10 +171,7 @@ class WaitingClaimsTest {
         AtomicInteger reads = new AtomicInteger();
         application.backgroundExecutor = read -> new Thread(read, "read-" + reads.incrementAndGet()).start();
 
-        for (int key : List.of(2, 3)) {
-            Call other = new Call(call.operation(), application.call(key).digest(), Fingerprint.NONE, call.origin());
-            assertThat(application.plain(other, () -> "ran")).isEqualTo("ran");
-        }
+        runTwoFirstCalls();
 
         assertThat(connection.complete(new Acquisition.InProgress(Duration.ZERO)))
                 .as("whether the read was still waiting")
