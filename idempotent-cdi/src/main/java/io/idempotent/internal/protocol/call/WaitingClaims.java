@@ -4,7 +4,9 @@ package io.idempotent.internal.protocol.call;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -18,6 +20,7 @@ import java.util.function.LongSupplier;
 import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.protocol.store.CustomStore;
 import io.idempotent.spi.Acquisition;
+import io.idempotent.spi.Digest;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
 
@@ -34,6 +37,12 @@ final class WaitingClaims {
     /** An exhausted pool blocks this many background threads, which leaves some for their other work. */
     private static final int MAX_READS = 2;
 
+    /**
+     * A call claims at once if this many other keys await their first read, so that the few reads do not limit the rate
+     * of calls. Keys are counted instead of calls, because a burst of duplicates needs its reads.
+     */
+    private static final int MAX_KEYS_AHEAD = 4;
+
     private static final Duration QUEUE_TIMEOUT = Duration.ofMillis(100);
     private static final Duration READ_TIMEOUT = Duration.ofMillis(500);
 
@@ -43,6 +52,7 @@ final class WaitingClaims {
     private final Executor background;
     private final LongSupplier ticker;
     private final Semaphore reads = new Semaphore(MAX_READS);
+    private final Queue<Digest> firstReads = new ConcurrentLinkedQueue<>();
     private final AtomicLong endOfBackOff;
 
     WaitingClaims(Executor background, LongSupplier ticker) {
@@ -58,7 +68,19 @@ final class WaitingClaims {
     /** Returns the store's reply "in progress" if another call is known to run, so that a claim would be in vain. */
     Optional<Acquisition> runningCall(Call call) {
         boolean backsOff = ticker.getAsLong() - endOfBackOff.get() < 0;
-        return backsOff ? Optional.empty() : committedRecord(call).filter(WaitingClaims::isRunning);
+        if (backsOff || keysAheadOf(call.digest()) >= MAX_KEYS_AHEAD) {
+            return Optional.empty();
+        }
+        firstReads.add(call.digest());
+        try {
+            return committedRecord(call).filter(WaitingClaims::isRunning);
+        } finally {
+            firstReads.remove(call.digest());
+        }
+    }
+
+    private long keysAheadOf(Digest own) {
+        return firstReads.stream().filter(key -> !key.equals(own)).distinct().count();
     }
 
     /** Asks for the key again. The claim decides, unless it still shows a call that has succeeded as running. */

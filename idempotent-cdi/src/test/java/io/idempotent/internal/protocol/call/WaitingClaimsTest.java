@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -79,10 +80,13 @@ class WaitingClaimsTest {
         return application.plain(duplicate, () -> "duplicate");
     }
 
+    private Call withKey(int key) {
+        return new Call(call.operation(), application.call(key).digest(), Fingerprint.NONE, call.origin());
+    }
+
     private void runTwoFirstCalls() throws Exception {
         for (int key : List.of(2, 3)) {
-            Call other = new Call(call.operation(), application.call(key).digest(), Fingerprint.NONE, call.origin());
-            assertThat(application.plain(other, () -> "ran")).isEqualTo("ran");
+            assertThat(application.plain(withKey(key), () -> "ran")).isEqualTo("ran");
         }
     }
 
@@ -160,6 +164,25 @@ class WaitingClaimsTest {
 
         assertThat(log.warnings()).isEmpty();
         assertThat(reads).hasValue(1);
+    }
+
+    /** Each of up to ten calls arrives while all earlier ones still await their reads. */
+    @ParameterizedTest
+    @CsvSource({"10, 4", "4, 10", "1, 10"})
+    void burstOfCalls_skipsTheRead_onlyBehindManyOtherKeys(int keys, int expectedReads) {
+        WaitingClaims claims = new WaitingClaims(read -> application.backgroundExecutor.execute(read), () -> 0);
+        AtomicInteger reads = new AtomicInteger();
+        application.backgroundExecutor = read -> {
+            read.run();
+            if (reads.incrementAndGet() < 10) {
+                assertThat(claims.runningCall(withKey(2 + reads.get() % keys))).isEmpty();
+            }
+        };
+
+        assertThat(claims.runningCall(withKey(2))).isEmpty();
+
+        assertThat(reads).hasValue(expectedReads);
+        assertThat(claims.runningCall(call)).as("a duplicate after the burst").isPresent();
     }
 
     /** The caller holds the only connection of the store's pool, so each read waits until this test has ended. */
