@@ -258,7 +258,8 @@ public class HttpBridge implements Bridge {
 
     @Override
     public boolean mayChangeStoredResult(Method method, Class<?> beanClass, Predicate<Class<?>> isHarmless) {
-        return !OuterInterceptors.areHarmless(new BeanMethod(method, beanClass), server.get().container(), isHarmless);
+        return !OuterInterceptors.areHarmless(
+                new BeanMethod(method, beanClass), server.get().container(), isHarmless);
     }
 
     @Override

@@ -39,7 +39,8 @@ final class OuterInterceptors {
                     .filter(interceptor -> !OURS.contains(interceptor));
             // In an EAR, the library may not see the interceptor of a binding. The binding then stands for it.
             Stream<Class<?>> unseen = Stream.of(bindings)
-                    .filter(binding -> InterceptorOrder.resolved(container, binding).isEmpty())
+                    .filter(binding ->
+                            InterceptorOrder.resolved(container, binding).isEmpty())
                     .map(Annotation::annotationType);
             return Stream.concat(outer, unseen).allMatch(isHarmless);
         } catch (RuntimeException unresolvable) {

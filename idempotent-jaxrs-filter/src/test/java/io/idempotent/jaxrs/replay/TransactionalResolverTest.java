@@ -45,8 +45,15 @@ public class TransactionalResolverTest {
 
     @Test
     void guestsCall_commitsAndIsReplayed() throws Exception {
-        Map<String, String> settings =
-                Map.of("idempotent.defaults", "1.3", "idempotent.store", "auto", "idempotent.datasource", "default", "tests.resolver", "true");
+        Map<String, String> settings = Map.of(
+                "idempotent.defaults",
+                "1.3",
+                "idempotent.store",
+                "auto",
+                "idempotent.datasource",
+                "default",
+                "tests.resolver",
+                "true");
         try (RunningServer server = RunningServer.with(settings, Receipts.ByArgument.class)) {
             HttpRequest.Builder request = server.request("receipts/argument/entity")
                     .header("Idempotency-Key", "first")

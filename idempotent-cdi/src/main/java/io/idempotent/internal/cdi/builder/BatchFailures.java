@@ -152,7 +152,9 @@ final class BatchFailures {
      */
     boolean mayBeFailover(BatchDriver batch, Exception failure) {
         return !isInterrupt(failure)
-                && rejectionsOfNoItem(failure).map(IdempotencyException::operation).allMatch(operation.name()::equals)
+                && rejectionsOfNoItem(failure)
+                        .map(IdempotencyException::operation)
+                        .allMatch(operation.name()::equals)
                 && switch (batch.phase()) {
                     case CLAIMING -> false;
                     case RUNNING -> !batch.isStoreUnavailable();

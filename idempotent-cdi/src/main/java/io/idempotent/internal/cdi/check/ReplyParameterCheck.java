@@ -68,7 +68,9 @@ final class ReplyParameterCheck {
     /** Returns whether the method has a result of its own. A streaming gRPC method returns another carrier instead. */
     private static boolean returnsItsResult(BeanMethod method) {
         Class<?> result = DeclaredTypes.raw(method.result());
-        return result != void.class && result != Void.class && carriers(Stream.of(result)).findAny().isEmpty();
+        return result != void.class
+                && result != Void.class
+                && carriers(Stream.of(result)).findAny().isEmpty();
     }
 
     private static Stream<String> carriers(BeanMethod method) {
@@ -76,8 +78,7 @@ final class ReplyParameterCheck {
     }
 
     private static Stream<String> carriers(Stream<Class<?>> types) {
-        return types
-                .flatMap(type -> DeclaredTypes.hierarchy(type).stream())
+        return types.flatMap(type -> DeclaredTypes.hierarchy(type).stream())
                 .map(type -> CARRIERS.get(type.getName()))
                 .filter(Objects::nonNull);
     }

@@ -56,7 +56,8 @@ public class EarlierBeanIds implements Extension {
      * lookup or injection point of the application can find them.
      */
     void registerAliases(@Observes AfterDeploymentValidation validated, BeanManager manager) {
-        beansByEarlierId.forEach((id, bean) -> manager.getContext(ApplicationScoped.class).get(new BeanAlias(id, bean, manager)));
+        beansByEarlierId.forEach(
+                (id, bean) -> manager.getContext(ApplicationScoped.class).get(new BeanAlias(id, bean, manager)));
         beansByEarlierId.clear();
     }
 }

@@ -68,7 +68,8 @@ public final class Runtimes {
 
     /** Returns whether a CDI interceptor belongs to the runtime, its transaction manager or a common library. */
     public static boolean isPlatformInterceptor(Class<?> type) {
-        return isOfPlatform(type) || TRANSACTION_MANAGERS.matcher(type.getName()).matches();
+        return isOfPlatform(type)
+                || TRANSACTION_MANAGERS.matcher(type.getName()).matches();
     }
 
     /** Returns whether a member's name shows that a JPA provider or a coverage tool has added it to its class. */

@@ -56,7 +56,11 @@ record Recipient(String principal, String client, String exact) {
     }
 
     static Recipient of(
-            ContainerRequestContext request, Supplier<Optional<Principal>> user, Map<String, List<String>> headers, String operation, Bridge bridge) {
+            ContainerRequestContext request,
+            Supplier<Optional<Principal>> user,
+            Map<String, List<String>> headers,
+            String operation,
+            Bridge bridge) {
         Optional<String> name = name(user, operation, bridge);
         String principal = principalTag(name.orElse(""));
         if (!name.orElse("").isEmpty()) {

@@ -173,14 +173,18 @@ public final class ResponsePipeline {
             if (bridge.isReplayExact()) {
                 warnOfUnobservedFilters(chain);
             }
-            boolean storesResults = bridge.findStoringResults(resource.method(), resource.type()).isPresent();
-            boolean allowsResultDraft = storesResults && bridge.isReplayExact()
+            boolean storesResults = bridge.findStoringResults(resource.method(), resource.type())
+                    .isPresent();
+            boolean allowsResultDraft = storesResults
+                    && bridge.isReplayExact()
                     && !resource.method().getReturnType().isPrimitive()
-                    && !bridge.mayChangeStoredResult(resource.method(), resource.type(), classifier::isRepeatableInterceptor);
+                    && !bridge.mayChangeStoredResult(
+                            resource.method(), resource.type(), classifier::isRepeatableInterceptor);
             known = new Endpoint(
                     bridge.isReplayExact(),
                     isStrict,
-                    storesResults, allowsResultDraft,
+                    storesResults,
+                    allowsResultDraft,
                     chain,
                     isStrict ? Optional.empty() : Optional.of(analysis(chain)),
                     ReplayAccessCheck.ofApplication(),

@@ -49,7 +49,8 @@ class RollingUpgradeIT {
     private static final Set<String> WITHOUT_FILTERED_OUTCOMES = Set.of(OLDEST, "a220f44c", "1.0.0");
     private static final int ORDERS_OF_EACH_KIND = 20;
     private static final int MAX_RUSHES = 10;
-    private static final String WITH_DRAFTS = "SELECT operation FROM idempotency_reservation WHERE result LIKE '%Idempotent-Draft%'";
+    private static final String WITH_DRAFTS =
+            "SELECT operation FROM idempotency_reservation WHERE result LIKE '%Idempotent-Draft%'";
     private static final String COLUMNS = "SELECT table_name || '.' || column_name FROM information_schema.columns"
             + " WHERE table_name LIKE 'idempotency%'";
 
@@ -383,7 +384,9 @@ class RollingUpgradeIT {
                 .as("Orders with different responses")
                 .isEmpty();
         List<String> reported = new ArrayList<>();
-        shoppers.replies().forEach((order, replies) -> reported.add(order.id() + " " + replies.iterator().next().entry()));
+        shoppers.replies()
+                .forEach((order, replies) -> reported.add(
+                        order.id() + " " + replies.iterator().next().entry()));
         assertThat(strings("SELECT payment || ' ' || entry FROM booking"))
                 .containsExactlyInAnyOrderElementsOf(reported);
     }
