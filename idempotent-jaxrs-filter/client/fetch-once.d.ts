@@ -42,7 +42,8 @@ export function fetchToken(url: RequestInfo | URL, init?: RequestInit): Promise<
 /**
  * Runs the handler of a click that sends several requests, and returns its result. Requests with the option `scope`
  * retain their keys until the handler has returned and all of them have succeeded. So after a failure, the next click
- * gets replays of the requests that have already run. If that click omits a request, the request's key stays.
+ * gets replays of the requests that have already run. A request without a response retains its key even if that click
+ * omits it.
  *
  * @param name names the button, and must be the same for each of its clicks
  */

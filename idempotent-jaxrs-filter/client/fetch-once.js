@@ -288,6 +288,10 @@ class Click {
       !isRecognized && this.#earlierIds.some((other) => other.startsWith(endpoint) && !this.#outcomes.has(other));
 
     this.#outcomes.set(id, "running");
+    if (mayBeEdit && this.#keys.isLeftOver(id) && !(await call.ask("new"))) {
+      this.#outcomes.delete(id);
+      throw new AlreadySubmitted();
+    }
     this.#keys.markPending(id);
     let reply;
     try {
@@ -357,8 +361,10 @@ class ScopeKeys {
         this.#keys.set(id, key);
         this.save();
       },
-      confirm() {
+      confirm: () => {
         // The key stays until the scope ends.
+        const key = this.#keys.get(id);
+        if (key) key.isConfirmed = true;
       },
     };
   }
@@ -372,6 +378,11 @@ class ScopeKeys {
   markPending(id) {
     this.#endedIds.delete(id);
     delete this.#keys.get(id)?.isLeftOver;
+  }
+
+  /** @param {string} id */
+  isLeftOver(id) {
+    return this.#keys.get(id)?.isLeftOver === true;
   }
 
   /** @param {string} id */
@@ -392,8 +403,8 @@ class ScopeKeys {
   }
 
   /**
-   * Forgets the keys of a click that has succeeded. The keys that only failed clicks have sent stay. A later request
-   * with such a key can be a retry or a new order, so the user is asked about its replay.
+   * Forgets the keys of a click that has succeeded. The key of a request that this click has omitted stays, unless the
+   * page has seen that request succeed.
    *
    * @param {string[]} ids identify the requests of the click that has succeeded
    */
@@ -403,8 +414,8 @@ class ScopeKeys {
       this.#endedIds.clear();
     }
     for (const [id, key] of this.#storedEntries()) {
-      if (!key || ids.includes(id)) this.#endedIds.add(id);
-      else this.#keys.set(id, { ...key, retryUntil: 0, isLeftOver: true });
+      if (!key || key.isConfirmed || ids.includes(id)) this.#endedIds.add(id);
+      else key.isLeftOver = true;
     }
     this.save();
   }

@@ -147,26 +147,25 @@ for (const [next, expected] of Object.entries({ cb: "bc", abc: "abc", bcA: "Abc"
   });
 }
 
-for (const [kind, failed, next, omitted] of [
-  ["with actions", "b", "c", "b"],
-  ["sequential", "ab", "a", "b"],
-  ["sequential", "ab", "b", "a"],
+// The page has seen "a" succeed, so the next "a" is a new order. It has no response to "b", so the next "b" is a retry.
+for (const [kind, failed, next, omitted, expected] of [
+  ["with actions", "b", "c", "b", "bcz"],
+  ["sequential", "ab", "a", "b", "abz"],
+  ["sequential", "ab", "b", "a", "aabz"],
 ]) {
-  for (const agrees of [false, true]) {
-    test(`scope: ${failed} fails, ${next} succeeds, and ${omitted} asks the user, who answers ${agrees}`, async () => {
-      faults = { b: "lost" };
-      userAgrees = agrees;
-      const clickAndReload = (items) => checkout(items, HANDLERS[kind]).then(loadPage);
-      // The unrelated order z needs no question.
-      for (const items of [failed, next, "z"]) await clickAndReload(items);
-      const ordered = [...new Set(`${failed}${next}z`)];
-      assertOutcome(ordered.join(""), 0);
-      await clickAndReload(omitted);
-      assertOutcome([...ordered, agrees ? omitted : ""].sort().join(""), 1);
-      assert.deepEqual(Object.keys(sessionStorage), []);
-    });
-  }
+  test(`scope: after ${failed} has failed and ${next} has succeeded, ${omitted} results in ${expected}`, async () => {
+    faults = { b: "lost" };
+    for (const items of [failed, next, "z", omitted]) await checkout(items, HANDLERS[kind]).then(loadPage);
+    assertOutcome(expected, 0);
+    assert.deepEqual(Object.keys(sessionStorage), []);
+  });
 }
+
+test("scope: an edit that equals an omitted request needs the user's consent at each click", async () => {
+  faults = { b: 503, B: "lost" };
+  for (const items of ["ab", "a", "B", "b", "b"]) await checkout(items);
+  assertOutcome("Ba", 2);
+});
 
 test("scope: an omitted request that has never run needs no question", async () => {
   faults = { b: 503 };

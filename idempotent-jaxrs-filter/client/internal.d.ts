@@ -51,6 +51,8 @@ export interface StoredKey {
   user: string | number | null;
   /** Until this time, an equal request counts as a retry without a question. The keys of 1.5.0 have no time. */
   retryUntil?: number;
+  /** Whether the page has seen the request succeed. Only a scope retains such a key. */
+  isConfirmed?: boolean;
   /** Whether the scope has ended without this request. Other requests then no longer count as its edits. */
   isLeftOver?: boolean;
 }
