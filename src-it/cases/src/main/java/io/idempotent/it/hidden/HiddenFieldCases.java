@@ -20,8 +20,9 @@ import java.util.concurrent.TimeUnit;
  */
 public final class HiddenFieldCases {
     /** The classes that the application must list in {@code idempotent.http.repeatable-providers}. */
-    public static final String REPEATABLE_PROVIDERS = Hirings.OfficePayslip.class.getName() + ","
-            + Hiders.OfficeOnly.class.getName() + "," + Disturbances.DisturbingFilter.class.getName();
+    public static final String REPEATABLE_PROVIDERS =
+            Hirings.OfficePayslip.class.getName() + "," + Hiders.OfficeOnly.class.getName() + ","
+                    + Disturbances.DisturbingFilter.class.getName() + "," + Hiders.CommitPause.class.getName();
 
     /** The application must set this to {@code CLAIMED}. The annotation would fail the tests that have no database. */
     public static final String CLAIM_SETTING = Hirings.HiringsByClaim.class.getName() + "/Idempotent/durability";
@@ -38,6 +39,11 @@ public final class HiddenFieldCases {
 
         /** Returns the headers that authenticate a user, or those of an anonymous request if the name is empty. */
         Map<String, String> login(String user);
+
+        /** Returns whether the application has a {@code PrincipalResolver}, which is asked only after the commit. */
+        default boolean hasResolver() {
+            return false;
+        }
     }
 
     /** Says who hides the salary, and names the method that it belongs to. */
@@ -123,8 +129,8 @@ public final class HiddenFieldCases {
         }
 
         /** Returns whether the commit stores all that a duplicate needs, because the response passes no provider. */
-        boolean isCompleteAtCommit() {
-            return hider == Hider.GETTER || hider == Hider.DECLARED_GETTER;
+        boolean isCompleteAtCommit(Client client) {
+            return (hider == Hider.GETTER && !client.hasResolver()) || hider == Hider.DECLARED_GETTER;
         }
 
         /** A key in a header belongs to its user. Without providers, its response is fixed for whoever has the key. */
@@ -212,7 +218,7 @@ public final class HiddenFieldCases {
         disturb("hold", place);
         CompletableFuture<String> first = send(one, Asker.SAME_CALLER, key);
         disturb("await", place);
-        if (one.isCompleteAtCommit()) {
+        if (one.isCompleteAtCommit(client)) {
             for (Asker asker : one.askers()) {
                 early.put(asker, send(one, asker, key).thenApply(seen -> seen.replace(IN_PROGRESS, "a needless wait")));
                 early.get(asker).join();

@@ -38,7 +38,6 @@ import jakarta.ws.rs.ext.WriterInterceptor;
 import jakarta.ws.rs.ext.WriterInterceptorContext;
 
 import io.idempotent.it.hidden.Hirings.Employee;
-import io.idempotent.jaxrs.RepeatableProvider;
 
 /** Holds the providers that hide a salary if the {@link SalaryView} is restricted. The request's path chooses one. */
 public final class Hiders {
@@ -79,7 +78,6 @@ public final class Hiders {
 
     /** Holds a request between its commit and its response. It is declared, and so does not change what is stored. */
     @Pausable
-    @RepeatableProvider
     @Interceptor
     @Priority(Interceptor.Priority.PLATFORM_BEFORE)
     public static class CommitPause {

@@ -25,7 +25,7 @@ import io.idempotent.spi.PrincipalResolver;
 @Provider
 @ApplicationScoped
 @Priority(Priorities.AUTHENTICATION)
-public class Tester implements ContainerRequestFilter, ContainerResponseFilter, PrincipalResolver {
+public class Tester implements ContainerRequestFilter, ContainerResponseFilter {
     private static final String NAME = "tester";
     private static final ThreadLocal<Boolean> IS_STRANGER = new ThreadLocal<>();
     private static final ThreadLocal<String> USER = ThreadLocal.withInitial(() -> NAME);
@@ -35,9 +35,13 @@ public class Tester implements ContainerRequestFilter, ContainerResponseFilter, 
         // What is known of a request is known of its thread.
     }
 
-    @Override
-    public Optional<String> principal() {
-        return Boolean.TRUE.equals(IS_STRANGER.get()) ? Optional.empty() : Optional.of(USER.get());
+    /** Also names the callers of Java methods. */
+    @ApplicationScoped
+    public static class Resolver implements PrincipalResolver {
+        @Override
+        public Optional<String> principal() {
+            return Boolean.TRUE.equals(IS_STRANGER.get()) ? Optional.empty() : Optional.of(USER.get());
+        }
     }
 
     @Override
@@ -45,7 +49,7 @@ public class Tester implements ContainerRequestFilter, ContainerResponseFilter, 
         USER.set(Objects.requireNonNullElse(request.getHeaderString("X-User"), NAME));
         if (request.getHeaderString("X-Stranger") == null) {
             IS_STRANGER.remove();
-            request.setSecurityContext(new Login());
+            request.setSecurityContext(new Login(USER.get()));
         } else {
             IS_STRANGER.set(true);
         }
@@ -56,10 +60,10 @@ public class Tester implements ContainerRequestFilter, ContainerResponseFilter, 
         USER.remove();
     }
 
-    private static final class Login implements SecurityContext {
+    private record Login(String user) implements SecurityContext {
         @Override
         public Principal getUserPrincipal() {
-            return () -> NAME;
+            return () -> user;
         }
 
         @Override

@@ -74,13 +74,18 @@ class ExactReplayIT {
                             "IDEMPOTENT_REDIS_TIMEOUT",
                             "PT5S"),
                     List.of(application));
-            HiddenFieldCases cases = new HiddenFieldCases(new Client(new Http(server.address(application))));
+            HiddenFieldCases cases = new HiddenFieldCases(new Client(server, application));
 
             assertThat(HiddenFieldCases.cases(STEP)).flatMap(cases::breaches).isEmpty();
         }
     }
 
-    record Client(Http http) implements HiddenFieldCases.Client {
+    record Client(Http http, boolean hasResolver) implements HiddenFieldCases.Client {
+        /** The Quarkus application with Jackson excludes the scenarios' resolver. */
+        Client(ServerUnderTest server, Deployment application) {
+            this(new Http(server.address(application)), !(server instanceof QuarkusServer));
+        }
+
         @Override
         public CompletableFuture<HttpResponse<byte[]>> post(String path, Map<String, String> headers) {
             return http.callLater(path, headers);

@@ -23,7 +23,6 @@ import io.idempotent.it.ordinary.Purchases;
 import io.idempotent.it.ordinary.ResponseKind;
 import io.idempotent.it.server.BuildOutputs;
 import io.idempotent.it.server.Deployment;
-import io.idempotent.it.server.Http;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerUnderTest;
@@ -119,7 +118,7 @@ class OrdinaryRetriesIT {
     }
 
     private static HiddenFieldCases.Client client(ServerUnderTest server, Deployment application) {
-        return new ExactReplayIT.Client(new Http(server.address(application)));
+        return new ExactReplayIT.Client(server, application);
     }
 
     private static Map<String, String> environment(RedisProcess redis) {
