@@ -205,15 +205,15 @@ public final class OfferResources {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Guarded {}
 
-    /** Is an undeclared interceptor of the application, between the library's first interceptor and the transaction. */
+    /** Is an undeclared interceptor outside the transaction. It withholds a secret only after the method has run. */
     @Guarded
     @Interceptor
-    @Priority(Interceptor.Priority.PLATFORM_BEFORE + 190)
+    @Priority(Interceptor.Priority.PLATFORM_BEFORE + 100)
     public static class Guard {
         @AroundInvoke
         Object call(InvocationContext call) throws Exception {
             Object result = call.proceed();
-            if (result.equals(new Prices.Articles(Set.of("secret")))) {
+            if (Offer.current().hasJustRun() && result.equals(new Prices.Articles(Set.of("secret")))) {
                 throw RetryRules.failure(500);
             }
             return result;
