@@ -8,8 +8,10 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
 import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.Index;
+import jakarta.persistence.SequenceGenerator;
 import jakarta.persistence.Table;
 
 import org.jspecify.annotations.Nullable;
@@ -27,8 +29,10 @@ public class LedgerEntry {
         REFUND
     }
 
+    /** A statement is sorted by id. JPA's default hands out blocks of ids, so a later row could get a smaller one. */
     @Id
-    @GeneratedValue
+    @GeneratedValue(strategy = GenerationType.SEQUENCE, generator = "ledger_id")
+    @SequenceGenerator(name = "ledger_id", sequenceName = "ledger_id", allocationSize = 1)
     private long id;
 
     @Enumerated(EnumType.STRING)
