@@ -16,8 +16,12 @@ import jakarta.enterprise.context.SessionScoped;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.inject.Inject;
 
+import io.idempotent.DocumentNumbers;
+import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyContext;
+import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
+import io.idempotent.spi.Monitoring;
 import org.jboss.weld.context.bound.BoundLiteral;
 import org.jboss.weld.context.bound.BoundSessionContext;
 import org.jboss.weld.environment.se.Weld;
@@ -35,6 +39,19 @@ final class SessionNode {
 
         @Inject
         IdempotencyContext call;
+
+        // The session has the id of each of these beans, and loads only if each id leads to the right type.
+        @Inject
+        Idempotency idempotency;
+
+        @Inject
+        Monitoring monitoring;
+
+        @Inject
+        DocumentNumbers numbers;
+
+        @Inject
+        IdempotencyRecords records;
 
         private String content = "";
 

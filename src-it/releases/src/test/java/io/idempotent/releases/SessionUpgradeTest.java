@@ -39,6 +39,9 @@ class SessionUpgradeTest {
         assertThat(addTwice("rum", released, oldName))
                 .as("back on the release, as during a rolling upgrade")
                 .isEqualTo("[tea][milk][rum]");
+        assertThat(addTwice("ice", CurrentJars.CDI, oldName))
+                .as("without another file name, as on a server whose ids lack the version")
+                .isEqualTo("[tea][milk][rum][ice]");
     }
 
     /** Runs a {@link SessionNode}, and returns the content of its basket, or its log if it fails. */

@@ -2,13 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.support.platform;
 
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
+import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Extension;
@@ -18,16 +18,20 @@ import jakarta.enterprise.inject.spi.ProcessBean;
 import io.idempotent.internal.support.settings.LibraryVersion;
 
 /**
- * Lets an HTTP session of an earlier release find the library's beans. A serialized session refers to a bean by its id.
+ * Lets an HTTP session of release 1.5.0 find the library's beans. A serialized session refers to a bean by its id.
  * On some servers, Weld puts the file name of the bean's jar into that id, and Maven puts the version into that name.
+ * On every server, a producer's id ends with the index of its method among all the methods of its class.
  *
  * <p>Products: Weld 5.1, WildFly 39. Tests: {@code SessionUpgradeTest}.
  */
 public class EarlierBeanIds implements Extension {
-    /** These releases have interceptors with the same serial form as today's. */
-    private static final List<String> RELEASES = List.of("1.5.0");
+    private static final String EARLIER_JAR = "idempotent-cdi-1.5.0.jar";
+    private static final String OWN_JAR = "idempotent-cdi-" + LibraryVersion.COMPILED + ".jar";
+    private static final String PRODUCING_CLASS = "io.idempotent.internal.cdi.IdempotencyRuntime";
 
-    private static final String OWN_JAR = jarOf(LibraryVersion.COMPILED);
+    /** Maps each producer method to its index in 1.5.0. No other producer may have one of these indexes today. */
+    private static final Map<String, Integer> EARLIER_INDEXES =
+            Map.of("context", 7, "idempotency", 13, "monitoring", 39, "numbers", 40, "records", 41);
 
     private final Map<String, Bean<?>> beansByEarlierId = new ConcurrentHashMap<>();
 
@@ -36,19 +40,25 @@ public class EarlierBeanIds implements Extension {
         // The extension gets all its state from container events.
     }
 
-    private static String jarOf(String version) {
-        return "idempotent-cdi-" + version + ".jar";
-    }
-
     void recordBean(@Observes ProcessBean<?> found) {
         Bean<?> bean = found.getBean();
-        if (bean instanceof PassivationCapable passivated) {
-            String id = passivated.getId();
-            // A custom bean of another extension may have no id.
-            if (id != null && id.contains(OWN_JAR)) {
-                RELEASES.forEach(release -> beansByEarlierId.put(id.replace(OWN_JAR, jarOf(release)), bean));
-            }
+        // A custom bean of another extension may have no id.
+        String id = bean instanceof PassivationCapable passivated ? passivated.getId() : null;
+        if (id == null) {
+            return;
         }
+        String earlierId = withEarlierIndex(id.replace(OWN_JAR, EARLIER_JAR), found);
+        if (!earlierId.equals(id)) {
+            beansByEarlierId.put(earlierId, bean);
+        }
+    }
+
+    private static String withEarlierIndex(String id, ProcessBean<?> found) {
+        if (id.contains(PRODUCING_CLASS) && found.getAnnotated() instanceof AnnotatedMethod<?> producer) {
+            Integer index = EARLIER_INDEXES.get(producer.getJavaMember().getName());
+            return index == null ? id : id.replaceFirst("%\\d+$", "%" + index);
+        }
+        return id;
     }
 
     /**
