@@ -2,8 +2,15 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
+import java.lang.annotation.Annotation;
+import java.lang.annotation.AnnotationFormatError;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Member;
+import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
@@ -14,18 +21,17 @@ import jakarta.enterprise.inject.build.compatible.spi.BuildCompatibleExtension;
 import jakarta.enterprise.inject.build.compatible.spi.ClassConfig;
 import jakarta.enterprise.inject.build.compatible.spi.Enhancement;
 import jakarta.enterprise.inject.build.compatible.spi.SkipIfPortableExtensionPresent;
-import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.AnnotatedMember;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessBeanAttributes;
 import jakarta.enterprise.inject.spi.WithAnnotations;
-import jakarta.enterprise.lang.model.AnnotationInfo;
 import jakarta.enterprise.lang.model.declarations.ClassInfo;
 import jakarta.inject.Named;
 
 import io.idempotent.IdempotentForm;
+import io.idempotent.internal.cdi.check.BeanClassCheck;
 import io.idempotent.internal.support.platform.Quarkus;
 
 /**
@@ -50,7 +56,7 @@ public class FormBeanName implements Extension {
 
     void recordDeclaration(@Observes @WithAnnotations(Named.class) ProcessAnnotatedType<?> found) {
         AnnotatedType<?> type = found.getAnnotatedType();
-        if (hasTheName(type, type.getJavaClass().getSimpleName())
+        if (hasTheName(type.getAnnotations(), type.getJavaClass().getSimpleName())
                 || type.getFields().stream().anyMatch(FormBeanName::producesTheName)
                 || type.getMethods().stream().anyMatch(FormBeanName::producesTheName)) {
             declaringClasses.add(type.getJavaClass());
@@ -59,17 +65,20 @@ public class FormBeanName implements Extension {
 
     private static boolean producesTheName(AnnotatedMember<?> member) {
         return member.isAnnotationPresent(Produces.class)
-                && hasTheName(member, member.getJavaMember().getName());
+                && hasTheName(member.getAnnotations(), member.getJavaMember().getName());
     }
 
-    private static boolean hasTheName(Annotated declaration, String javaName) {
-        Named named = declaration.getAnnotation(Named.class);
-        if (named != null && !named.value().isEmpty()) {
-            return named.value().equals(NAME);
+    private static boolean hasTheName(Collection<Annotation> annotations, String javaName) {
+        for (Annotation annotation : annotations) {
+            if (annotation instanceof Named named) {
+                return named.value().isEmpty()
+                        ? JAVA_NAMES.contains(javaName)
+                        : named.value().equals(NAME);
+            }
         }
-        boolean hasNamedStereotype = declaration.getAnnotations().stream()
+        boolean hasNamedStereotype = annotations.stream()
                 .anyMatch(annotation -> annotation.annotationType().isAnnotationPresent(Named.class));
-        return (named != null || hasNamedStereotype) && JAVA_NAMES.contains(javaName);
+        return hasNamedStereotype && JAVA_NAMES.contains(javaName);
     }
 
     void removeAmbiguousName(@Observes ProcessBeanAttributes<?> found) {
@@ -84,30 +93,42 @@ public class FormBeanName implements Extension {
     /** Has the same effect on Quarkus, which runs no portable extension. */
     @SkipIfPortableExtensionPresent(FormBeanName.class)
     public static class AtBuildTime implements BuildCompatibleExtension {
-        private final Set<String> namedClasses = ConcurrentHashMap.newKeySet();
+        private final Set<Class<?>> declaringClasses = ConcurrentHashMap.newKeySet();
 
-        /** Records a class that has the name. This runs for all classes before {@link #giveWay} runs. */
+        /** Records a class that has or produces the name. This runs for all classes before {@link #giveWay} runs. */
         @Enhancement(types = Object.class, withSubtypes = true)
         @Priority(1)
         public void recordDeclaration(ClassInfo type) {
-            AnnotationInfo named = type.annotation(Named.class);
-            if (named == null) {
-                return;
+            BeanClassCheck.load(type.name())
+                    .filter(AtBuildTime::declaresTheName)
+                    .ifPresent(declaringClasses::add);
+        }
+
+        /** Uses reflection, because {@link ClassInfo} cannot list the members of a class whose supertype is absent. */
+        private static boolean declaresTheName(Class<?> type) {
+            try {
+                return hasTheName(List.of(type.getAnnotations()), type.getSimpleName())
+                        || Stream.of(type.getDeclaredFields()).anyMatch(AtBuildTime::producesTheName)
+                        || Stream.of(type.getDeclaredMethods()).anyMatch(AtBuildTime::producesTheName);
+            } catch (LinkageError | AnnotationFormatError | TypeNotPresentException unreadable) {
+                // The class needs an absent library. If it produces the name, Quarkus prefers it to the default bean.
+                return false;
             }
-            String declared = named.hasValue() ? named.value().asString() : "";
-            if (declared.isEmpty() ? JAVA_NAMES.contains(type.simpleName()) : declared.equals(NAME)) {
-                namedClasses.add(type.name());
-            }
+        }
+
+        private static <M extends Member & AnnotatedElement> boolean producesTheName(M member) {
+            return member.isAnnotationPresent(Produces.class)
+                    && hasTheName(List.of(member.getAnnotations()), member.getName());
         }
 
         /**
          * Makes the form a default bean, to which Quarkus prefers any other bean with the same name. Qute rejects even
-         * such a pair of beans, so the form also loses its name if another class has it.
+         * such a pair of beans, so the form also loses its name if another class declares it.
          */
         @Enhancement(types = IdempotentForm.class)
         public void giveWay(ClassConfig form) {
             Quarkus.defaultBeanAnnotation().ifPresent(form::addAnnotation);
-            if (namedClasses.size() > 1) {
+            if (declaringClasses.size() > 1) {
                 form.removeAnnotation(annotation -> annotation.name().equals(Named.class.getName()));
             }
         }
