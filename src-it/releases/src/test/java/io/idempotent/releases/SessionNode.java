@@ -21,6 +21,7 @@ import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyContext;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
+import io.idempotent.jaxrs.TokenResource;
 import io.idempotent.spi.Monitoring;
 import org.jboss.weld.context.bound.BoundLiteral;
 import org.jboss.weld.context.bound.BoundSessionContext;
@@ -52,6 +53,9 @@ final class SessionNode {
 
         @Inject
         IdempotencyRecords records;
+
+        @Inject
+        TokenResource tokens;
 
         private String content = "";
 

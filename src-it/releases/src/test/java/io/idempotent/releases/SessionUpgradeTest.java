@@ -3,6 +3,7 @@
 package io.idempotent.releases;
 
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -19,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Moves a session with an idempotent bean from the jar of a release to today's jar. The session has Weld's ids of the
- * library's beans, and those contain the jar's file name.
+ * Moves a session with an idempotent bean from the jars of a release to today's. The session has Weld's ids of the
+ * library's beans, and those contain their jar's file name.
  */
 @Tag("slow")
 @Tag("smoke")
@@ -28,25 +29,29 @@ class SessionUpgradeTest {
     @TempDir
     private Path node;
 
+    private record Jars(Path cdi, Path jaxrs) {}
+
     @Test
     void sessionOfRelease15_loadsAndDeduplicates() throws Exception {
-        Path released = Release.named("1.5.0").folder().resolve("idempotent-cdi.jar");
-        String oldName = "idempotent-cdi-1.5.0.jar";
-        String newName = CurrentJars.CDI.getFileName().toString();
+        Path folder = Release.named("1.5.0").folder();
+        Jars released = new Jars(folder.resolve("idempotent-cdi.jar"), folder.resolve("idempotent-jaxrs-filter.jar"));
+        Jars current = new Jars(CurrentJars.CDI, CurrentJars.JAXRS);
+        String currentVersion = System.getProperty("library.version");
 
-        assertThat(addTwice("tea", released, oldName)).isEqualTo("[tea]");
-        assertThat(addTwice("milk", CurrentJars.CDI, newName)).isEqualTo("[tea][milk]");
-        assertThat(addTwice("rum", released, oldName))
+        assertThat(addTwice("tea", released, "1.5.0")).isEqualTo("[tea]");
+        assertThat(addTwice("milk", current, currentVersion)).isEqualTo("[tea][milk]");
+        assertThat(addTwice("rum", released, "1.5.0"))
                 .as("back on the release, as during a rolling upgrade")
                 .isEqualTo("[tea][milk][rum]");
-        assertThat(addTwice("ice", CurrentJars.CDI, oldName))
+        assertThat(addTwice("ice", current, "1.5.0"))
                 .as("without another file name, as on a server whose ids lack the version")
                 .isEqualTo("[tea][milk][rum][ice]");
     }
 
     /** Runs a {@link SessionNode}, and returns the content of its basket, or its log if it fails. */
-    private String addTwice(String article, Path jar, String fileName) throws Exception {
-        Path deployed = Files.copy(jar, node.resolve(fileName), StandardCopyOption.REPLACE_EXISTING);
+    private String addTwice(String article, Jars jars, String versionInNames) throws Exception {
+        String cdi = deploy(jars.cdi(), "idempotent-cdi-" + versionInNames + ".jar");
+        String jaxrs = deploy(jars.jaxrs(), "idempotent-jaxrs-filter-" + versionInNames + ".jar");
         Path log = node.resolve("node.log");
         Process process = new ProcessBuilder(
                         Jdk.own().program("java"),
@@ -57,7 +62,7 @@ class SessionUpgradeTest {
                         "-Didempotent.store=memory",
                         "-Didempotent.defaults=1.3",
                         "-cp",
-                        deployed + File.pathSeparator + classPathWithoutTheLibrary(),
+                        String.join(File.pathSeparator, cdi, jaxrs, classPathWithoutTheLibrary()),
                         SessionNode.class.getName(),
                         article,
                         article)
@@ -71,6 +76,11 @@ class SessionUpgradeTest {
         } finally {
             process.destroyForcibly();
         }
+    }
+
+    private String deploy(Path jar, String fileName) throws IOException {
+        return Files.copy(jar, node.resolve(fileName), StandardCopyOption.REPLACE_EXISTING)
+                .toString();
     }
 
     private static String classPathWithoutTheLibrary() {

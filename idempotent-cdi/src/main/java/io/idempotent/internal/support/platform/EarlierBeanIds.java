@@ -4,6 +4,7 @@ package io.idempotent.internal.support.platform;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
@@ -25,8 +26,9 @@ import io.idempotent.internal.support.settings.LibraryVersion;
  * <p>Products: Weld 5.1, WildFly 39. Tests: {@code SessionUpgradeTest}.
  */
 public class EarlierBeanIds implements Extension {
-    private static final String EARLIER_JAR = "idempotent-cdi-1.5.0.jar";
-    private static final String OWN_JAR = "idempotent-cdi-" + LibraryVersion.COMPILED + ".jar";
+    private static final Pattern OWN_JAR =
+            Pattern.compile("(idempotent-(?:cdi|jaxrs-filter))-" + Pattern.quote(LibraryVersion.COMPILED + ".jar"));
+    private static final String EARLIER_JAR = "$1-1.5.0.jar";
     private static final String PRODUCING_CLASS = "io.idempotent.internal.cdi.IdempotencyRuntime";
 
     /** Maps each producer method to its index in 1.5.0. No other producer may have one of these indexes today. */
@@ -47,7 +49,7 @@ public class EarlierBeanIds implements Extension {
         if (id == null) {
             return;
         }
-        String earlierId = withEarlierIndex(id.replace(OWN_JAR, EARLIER_JAR), found);
+        String earlierId = withEarlierIndex(OWN_JAR.matcher(id).replaceAll(EARLIER_JAR), found);
         if (!earlierId.equals(id)) {
             beansByEarlierId.put(earlierId, bean);
         }
