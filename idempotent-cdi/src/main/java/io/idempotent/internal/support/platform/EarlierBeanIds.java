@@ -23,12 +23,13 @@ import io.idempotent.internal.support.settings.LibraryVersion;
  * On some servers, Weld puts the file name of the bean's jar into that id, and Maven puts the version into that name.
  * On every server, a producer's id ends with the index of its method among all the methods of its class.
  *
- * <p>Products: Weld 5.1, WildFly 39. Tests: {@code SessionUpgradeTest}.
+ * <p>Products: Weld 5.1, WildFly 39, GlassFish 7. Tests: {@code SessionUpgradeTest}.
  */
 public class EarlierBeanIds implements Extension {
+    // The pattern omits the extension ".jar", because GlassFish does.
     private static final Pattern OWN_JAR =
-            Pattern.compile("(idempotent-(?:cdi|jaxrs-filter))-" + Pattern.quote(LibraryVersion.COMPILED + ".jar"));
-    private static final String EARLIER_JAR = "$1-1.5.0.jar";
+            Pattern.compile("(idempotent-(?:cdi|jaxrs-filter))-" + Pattern.quote(LibraryVersion.COMPILED));
+    private static final String EARLIER_JAR = "$1-1.5.0";
     private static final String PRODUCING_CLASS = "io.idempotent.internal.cdi.IdempotencyRuntime";
 
     /** Maps each producer method to its index in 1.5.0. No other producer may have one of these indexes today. */
