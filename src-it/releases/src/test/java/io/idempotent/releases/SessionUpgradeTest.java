@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Release;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,27 +32,30 @@ class SessionUpgradeTest {
 
     private record Jars(Path cdi, Path jaxrs) {}
 
-    @Test
-    void sessionOfRelease15_loadsAndDeduplicates() throws Exception {
+    /** The ids have the extension on WildFly, and lack it on GlassFish. */
+    @ParameterizedTest
+    @ValueSource(strings = {".jar", ""})
+    void sessionOfRelease15_loadsAndDeduplicates(String extension) throws Exception {
         Path folder = Release.named("1.5.0").folder();
         Jars released = new Jars(folder.resolve("idempotent-cdi.jar"), folder.resolve("idempotent-jaxrs-filter.jar"));
         Jars current = new Jars(CurrentJars.CDI, CurrentJars.JAXRS);
-        String currentVersion = System.getProperty("library.version");
+        String oldSuffix = "1.5.0" + extension;
+        String newSuffix = System.getProperty("library.version") + extension;
 
-        assertThat(addTwice("tea", released, "1.5.0")).isEqualTo("[tea]");
-        assertThat(addTwice("milk", current, currentVersion)).isEqualTo("[tea][milk]");
-        assertThat(addTwice("rum", released, "1.5.0"))
+        assertThat(addTwice("tea", released, oldSuffix)).isEqualTo("[tea]");
+        assertThat(addTwice("milk", current, newSuffix)).isEqualTo("[tea][milk]");
+        assertThat(addTwice("rum", released, oldSuffix))
                 .as("back on the release, as during a rolling upgrade")
                 .isEqualTo("[tea][milk][rum]");
-        assertThat(addTwice("ice", current, "1.5.0"))
+        assertThat(addTwice("ice", current, oldSuffix))
                 .as("without another file name, as on a server whose ids lack the version")
                 .isEqualTo("[tea][milk][rum][ice]");
     }
 
     /** Runs a {@link SessionNode}, and returns the content of its basket, or its log if it fails. */
-    private String addTwice(String article, Jars jars, String versionInNames) throws Exception {
-        String cdi = deploy(jars.cdi(), "idempotent-cdi-" + versionInNames + ".jar");
-        String jaxrs = deploy(jars.jaxrs(), "idempotent-jaxrs-filter-" + versionInNames + ".jar");
+    private String addTwice(String article, Jars jars, String suffix) throws Exception {
+        String cdi = deploy(jars.cdi(), "idempotent-cdi-" + suffix);
+        String jaxrs = deploy(jars.jaxrs(), "idempotent-jaxrs-filter-" + suffix);
         Path log = node.resolve("node.log");
         Process process = new ProcessBuilder(
                         Jdk.own().program("java"),
