@@ -2,17 +2,22 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
 import com.arjuna.ats.jta.cdi.transactional.TransactionalInterceptorRequired;
 import io.agroal.api.AgroalDataSource;
 import io.idempotent.internal.support.settings.Problem;
+import io.idempotent.testing.ChangedProduct;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.TestDatabase;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 import org.jboss.weld.environment.se.WeldContainer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -51,6 +56,22 @@ class InterceptorOrderTest {
     void applicationsInterceptorWithASimilarName_mayRunAnywhere() {
         assertThat(problems(OutsideInterceptor.class, TRANSACTION, InsideInterceptor.class, TransactionLogger.class))
                 .isEmpty();
+    }
+
+    /** An application with Hibernate Reactive and no JDBC driver has only this interceptor for the annotation. */
+    @Test
+    void reactiveTransaction_mayRunInside(@TempDir Path classes) throws Exception {
+        String packageName = "io.quarkus.reactive.transaction.runtime";
+        ChangedProduct.compile(classes, packageName + ": class TransactionalInterceptorRequired {}");
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {classes.toUri().toURL()})) {
+            Class<?> reactive = loader.loadClass(packageName + ".TransactionalInterceptorRequired");
+
+            assertThat(problems(OutsideInterceptor.class, InsideInterceptor.class, reactive))
+                    .isEmpty();
+            assertThat(problems(TRANSACTION, OutsideInterceptor.class, reactive, InsideInterceptor.class))
+                    .hasSize(1);
+        }
     }
 
     @Test

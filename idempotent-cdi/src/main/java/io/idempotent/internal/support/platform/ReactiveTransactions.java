@@ -27,7 +27,8 @@ public final class ReactiveTransactions {
             "org.hibernate.reactive.mutiny.Mutiny$StatelessSession#currentTransaction");
 
     private static final String EXTENSION = "META-INF/maven/io.quarkus/quarkus-reactive-transactions/pom.properties";
-    private static final String INTERCEPTOR = "io.quarkus.reactive.transaction.runtime.TransactionalInterceptorBase";
+    private static final String INTERCEPTOR_PACKAGE = "io.quarkus.reactive.transaction.runtime";
+    private static final String INTERCEPTOR = INTERCEPTOR_PACKAGE + ".TransactionalInterceptorBase";
     private static final String FLAG_CONSTANT = "TRANSACTIONAL_METHOD_KEY";
     private static final String FLAG = declaredFlag().orElse("hibernate.reactive.methodTransactional");
 
@@ -48,6 +49,11 @@ public final class ReactiveTransactions {
         if (!CallersLoop.HAS_VERTX) {
             warnOfVertxWithout("io.vertx.core.Context#executeBlocking");
         }
+    }
+
+    /** Returns whether this is one of the interceptors that Quarkus binds to {@code @Transactional} for event loops. */
+    static boolean areBegunBy(Class<?> interceptor) {
+        return interceptor.getPackageName().equals(INTERCEPTOR_PACKAGE);
     }
 
     private static boolean hasExtension() {

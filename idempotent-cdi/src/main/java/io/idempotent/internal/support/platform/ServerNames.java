@@ -129,10 +129,10 @@ public final class ServerNames {
     }
 
     /**
-     * Returns whether the interceptor is the one that begins transactions. Servers bind other interceptors to
+     * Returns whether the interceptor is the one that begins JTA transactions. Servers bind other interceptors to
      * {@code @Transactional} too.
      */
     public static boolean isTransactionInterceptor(Class<?> interceptor) {
-        return TRANSACTIONAL.matcher(interceptor.getName()).find();
+        return TRANSACTIONAL.matcher(interceptor.getName()).find() && !ReactiveTransactions.areBegunBy(interceptor);
     }
 }
