@@ -166,7 +166,8 @@ public final class RedisProcess implements AutoCloseable {
 
     private void signal(String name) {
         try {
-            int end = new ProcessBuilder("kill", "-" + name, "" + process.pid())
+            // A minimal Linux has "kill" only as a command of the shell.
+            int end = new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
                     .start()
                     .waitFor();
             if (end != 0) {

@@ -14,12 +14,24 @@ public final class Watchdog {
     /** Ctrl-C reaches the whole group: the shell must outlive this process. */
     private static final String AFTERWARDS = "trap '' INT TERM HUP; read -r _; ";
 
+    /** Defines two searches for processes. A minimal Linux has no {@code pgrep}, and macOS has no {@code /proc}. */
+    private static final String SEARCHES = """
+            if command -v pgrep; then
+              children() { pgrep -P "$1"; }
+              naming() { pgrep -f -- "$1"; }
+            else
+              children() { grep -lsx "PPid:.$1" /proc/[0-9]*/status | cut -d/ -f3; }
+              # The text comes through a pipe, or grep would find its own command line.
+              naming() { printf %s "$1" | grep -lsFf - /proc/[0-9]*/cmdline | cut -d/ -f3; }
+            fi
+            """;
+
     private static final String KILL_TREE =
-            "tree() { for child in $(pgrep -P \"$1\"); do tree \"$child\"; done; kill -9 \"$1\"; }; ";
+            SEARCHES + "tree() { for child in $(children \"$1\"); do tree \"$child\"; done; kill -9 \"$1\"; }; ";
 
     /** Again until none is left: one of them may be about to start another. */
     private static final String KILL_BY_DIRECTORY =
-            "while pgrep -f -- \"$DIRECTORY\"; do pkill -9 -f -- \"$DIRECTORY\"; done";
+            SEARCHES + "while pids=$(naming \"$DIRECTORY\"); [ -n \"$pids\" ]; do kill -9 $pids; done";
 
     private Watchdog() {}
 
