@@ -43,7 +43,12 @@ class GoldenChecksumsTest {
             entry("94eb603c-encrypted", "9fdea5f699976e9af0c0d33fcec37ad032e26781c2e76a0f09789ae57be6d279"),
             entry("41d3ffde", "0effaebb7cdcefd4127d43498d23f587a09bc7f33fe02fdfa8b49525eb4f8e3e"),
             entry("41d3ffde-level-1.3", "79bf41d3f64bfd17536bdb1c0e0e401a9d0b29229bd697fbfd5d920703c32e44"),
-            entry("41d3ffde-encrypted", "cbb49a1e8d62758d19a09a4d51b3aa07a1b205804280120eac18f81f11601121"));
+            entry("41d3ffde-encrypted", "cbb49a1e8d62758d19a09a4d51b3aa07a1b205804280120eac18f81f11601121"),
+            entry("application-1.6", "06f9a0dc0b5867c2b8cda7cd58203989e395a318809f3495a315562bc8741ca1"),
+            entry("9ed35838", "2b5b2bc27dda20b1d86ddeaee4b423cbf4e153820d8924b470ae8921be248aad"),
+            entry("9ed35838-level-1.3", "6a73e7425481023a53b9ca7ec406b06be3276fe353b196bbb1c2ac13aff35fe4"),
+            entry("9ed35838-encrypted", "c22e7b67802e463f2024cf47dda108a3a5afaad0557f0c0ff621d0394f77c872"),
+            entry("9ed35838-drafts", "2cf858249342639f76745ef58b7103f11e9d1f54763bebc9c98b548ea2427922"));
 
     @Test
     void noFile_isChangedOrRemoved() throws Exception {

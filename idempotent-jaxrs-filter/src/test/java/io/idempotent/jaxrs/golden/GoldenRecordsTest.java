@@ -50,7 +50,7 @@ class GoldenRecordsTest {
 
     @Test
     void recordsOfTheLastRelease_areReplayed() throws Exception {
-        recordsOfARelease_areReplayed("41d3ffde-encrypted", Store.H2);
+        recordsOfARelease_areReplayed("9ed35838-encrypted", Store.H2);
     }
 
     @Tag("slow")

@@ -56,6 +56,19 @@ final class Scenario {
             contentKeys();
             guestsWithAnotherTraceId();
         }
+        if (additions.contains("application-1.6")) {
+            addDrafts();
+        }
+    }
+
+    private void addDrafts() {
+        for (String user : List.of("ann", "guest")) {
+            for (String method : List.of("record", "getters")) {
+                Request request = from(user, post("quotes/" + method + "?key=of-" + user));
+                retried(request);
+                laterRequests.add(request.withHeader("X-User", "bob"));
+            }
+        }
     }
 
     private void contentKeys() {
