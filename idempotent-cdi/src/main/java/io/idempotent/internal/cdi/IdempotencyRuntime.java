@@ -15,7 +15,6 @@ import jakarta.enterprise.event.Shutdown;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
-import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.BeanContainer;
 import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
@@ -50,8 +49,8 @@ import io.idempotent.spi.Monitoring;
 import io.idempotent.spi.RunningRequests;
 
 /**
- * Starts the library with its application, stops it with the application, and produces the beans that applications
- * inject. Thread-safe.
+ * Starts the library with its application, stops it with the application, and creates the beans of {@link Producers}.
+ * Thread-safe.
  */
 @ApplicationScoped
 public class IdempotencyRuntime {
@@ -253,27 +252,19 @@ public class IdempotencyRuntime {
         return library.ifStarted().map(Bootstrap::shutdown);
     }
 
-    /**
-     * Produces the bean through which the HTTP module reports its running requests, so that a shutdown can wait for
-     * them. The bean has no normal scope, and so needs no active CDI context. The JAX-RS runtime can therefore use it
-     * even after CDI has stopped.
-     */
-    @Produces
-    RunningRequests runningRequests() {
-        return new ShutdownRequests(this::shutdown, () -> rejectsRequests);
-    }
-
     @PreDestroy
     void stop() {
         library.stop();
     }
 
-    // The following methods produce the beans that applications inject. The first use of such a bean starts the
-    // library, if it has not started before.
+    RunningRequests createRunningRequests() {
+        return new ShutdownRequests(this::shutdown, () -> rejectsRequests);
+    }
 
-    @Produces
-    @ApplicationScoped
-    IdempotencyContext context() {
+    // The following methods create the beans of Producers. The first use of such a bean starts the library, if it has
+    // not started before.
+
+    IdempotencyContext createContext() {
         return new RunningContext(
                 this::innermost,
                 () -> library.ifStarted()
@@ -288,18 +279,14 @@ public class IdempotencyRuntime {
         return library.ifStarted().flatMap(known -> known.drivers().innermost());
     }
 
-    @Produces
-    @ApplicationScoped
-    DocumentNumbers numbers() {
+    DocumentNumbers createNumbers() {
         return series -> library.started()
                 .numbers()
                 .orElseThrow(() -> withoutDatasource("Document numbers"))
                 .next(series);
     }
 
-    @Produces
-    @ApplicationScoped
-    IdempotencyRecords records() {
+    IdempotencyRecords createRecords() {
         if (library.started().stores().datasources().all().isEmpty()) {
             throw withoutDatasource("Records for operators");
         }
@@ -319,18 +306,14 @@ public class IdempotencyRuntime {
         return new IllegalStateException(feature + " need idempotent.datasource, which " + reason);
     }
 
-    @Produces
-    @ApplicationScoped
-    Monitoring monitoring() {
+    Monitoring createMonitoring() {
         return library.startOnce()
                 .map(Bootstrap::monitoring)
                 .orElseGet(() -> new LateMonitoring(() ->
                         library.startOnce().map(Bootstrap::monitoring).orElseGet(MonitoringSetup::withoutStores)));
     }
 
-    @Produces
-    @ApplicationScoped
-    Idempotency idempotency() {
+    Idempotency createIdempotency() {
         return new OperationBuilders(library);
     }
 }

@@ -9,9 +9,9 @@
  * follows the container's start and shutdown, {@code runtime} wires the library together, and {@code check} has the
  * deployment checks.
  *
- * <p>Do not move or rename the four interceptors, {@code IdempotencyRuntime}, {@code HttpBridge} or
- * {@code RequestState}. A replicated HTTP session contains the interceptors and their client proxies of those beans,
- * and must load during a rolling upgrade.
+ * <p>Do not move or rename the four interceptors, {@code IdempotencyRuntime}, {@code HttpBridge},
+ * {@code RequestState} or the {@code Producers}. A replicated HTTP session contains the interceptors and client proxies
+ * of those beans, and must load during a rolling upgrade.
  *
  * <p>This group may use {@code store}, {@code monitoring}, {@code tx}, {@code protocol}, {@code value}, {@code bridge}
  * and {@code support}.

@@ -11,6 +11,12 @@ public final class Beans {
     public static Class<?>[] classes() {
         return new Class<?>[] {
             IdempotencyRuntime.class,
+            Producers.OfContext.class,
+            Producers.OfNumbers.class,
+            Producers.OfRecords.class,
+            Producers.OfMonitoring.class,
+            Producers.OfIdempotency.class,
+            Producers.OfRunningRequests.class,
             HttpBridge.class,
             RequestState.class,
             ContainerTransactions.class,

@@ -11,12 +11,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import jakarta.enterprise.inject.Produces;
+
+import io.idempotent.internal.cdi.Discovery;
+import io.idempotent.internal.support.settings.LibraryVersion;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Release;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,12 +39,12 @@ class SessionUpgradeTest {
 
     /** The ids have the extension on WildFly, and lack it on GlassFish. */
     @ParameterizedTest
-    @ValueSource(strings = {".jar", ""})
-    void sessionOfRelease15_loadsAndDeduplicates(String extension) throws Exception {
-        Path folder = Release.named("1.5.0").folder();
+    @CsvSource({"1.5.0, ''", "1.6.0, .jar"})
+    void sessionOfARelease_loadsAndDeduplicates(String version, String extension) throws Exception {
+        Path folder = Release.named(version).folder();
         Jars released = new Jars(folder.resolve("idempotent-cdi.jar"), folder.resolve("idempotent-jaxrs-filter.jar"));
         Jars current = new Jars(CurrentJars.CDI, CurrentJars.JAXRS);
-        String oldSuffix = "1.5.0" + extension;
+        String oldSuffix = version + extension;
         String newSuffix = System.getProperty("library.version") + extension;
 
         assertThat(addTwice("tea", released, oldSuffix)).isEqualTo("[tea]");
@@ -50,6 +55,26 @@ class SessionUpgradeTest {
         assertThat(addTwice("ice", current, oldSuffix))
                 .as("without another file name, as on a server whose ids lack the version")
                 .isEqualTo("[tea][milk][rum][ice]");
+    }
+
+    @Test
+    void laterRelease_knowsTheVersionsBeforeIt() {
+        assertThat(LibraryVersion.listVersions("1.5.0", "1.10.2-SNAPSHOT"))
+                .contains("1.5.0", "1.6.0", "1.7.0", "1.7.1", "1.9.0", "1.10.1")
+                .doesNotContain("1.4.0", "1.10.3");
+    }
+
+    /** Another method or lambda in a producer's class could change the producer's id. */
+    @Test
+    void producer_isTheOnlyMethodOfItsClass() {
+        assertThat(Discovery.libraryBeans())
+                .filteredOn(SessionUpgradeTest::hasProducer)
+                .isNotEmpty()
+                .allSatisfy(type -> assertThat(type.getDeclaredMethods()).hasSize(1));
+    }
+
+    private static boolean hasProducer(Class<?> type) {
+        return Stream.of(type.getDeclaredMethods()).anyMatch(method -> method.isAnnotationPresent(Produces.class));
     }
 
     /** Runs a {@link SessionNode}, and returns the content of its basket, or its log if it fails. */

@@ -2,7 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.support.settings;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,7 +17,30 @@ public final class LibraryVersion {
 
     private static final Pattern FORMAT = Pattern.compile("(\\d{1,9})\\.(\\d{1,9})(?:\\.(\\d{1,9})(?:-[\\w.-]+)?)?");
 
+    /** The highest patch number that {@link #listVersions} assumes for an earlier minor version. */
+    private static final int LAST_PATCH = 9;
+
     private LibraryVersion() {}
+
+    /**
+     * Returns the versions that can have been released from the first to the last, including both. Only those with the
+     * major number of the last are listed.
+     */
+    public static List<String> listVersions(String first, String last) {
+        Matcher parsed = FORMAT.matcher(last);
+        if (!parsed.matches()) {
+            throw new IllegalArgumentException("Not a version: " + last);
+        }
+        int[] limit = numbers(parsed);
+        List<String> versions = new ArrayList<>();
+        for (int minor = 0; minor <= limit[1]; minor++) {
+            int lastPatch = minor == limit[1] ? limit[2] : LAST_PATCH;
+            for (int patch = 0; patch <= lastPatch; patch++) {
+                versions.add(limit[0] + "." + minor + "." + patch);
+            }
+        }
+        return versions.stream().filter(version -> isAtMost(first, version)).toList();
+    }
 
     /**
      * Returns whether both strings are versions such as 1.3 or 1.4.0, and the first is not later than the second. A
