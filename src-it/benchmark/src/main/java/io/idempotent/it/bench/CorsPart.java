@@ -15,6 +15,7 @@ import java.util.Map;
 
 import io.idempotent.it.PayaraMicro;
 import io.idempotent.it.bench.war.OrderApplication;
+import io.idempotent.it.bench.war.PurchaseResource;
 import io.idempotent.testing.Jars;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
@@ -103,6 +104,7 @@ final class CorsPart implements Part {
             WebArchive archive = TestArchives.war(
                             Libraries.own(), "idempotent.datasource=" + DATASOURCE, variant.settings)
                     .addPackage(OrderApplication.class.getPackage())
+                    .deleteClass(PurchaseResource.class)
                     .addClass(CorsFilter.class)
                     .setWebXML(new StringAsset(WEB_XML.formatted(DATASOURCE, url)));
             Path war = TestArchives.write(archive, directory.resolve(variant.contextRoot() + ".war"));

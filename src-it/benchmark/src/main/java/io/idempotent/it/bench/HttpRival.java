@@ -11,6 +11,7 @@ final class HttpRival {
     private final LongAdder requests = new LongAdder();
     private long measuredRequests;
     private long measuredCommits;
+    private int updatesAfterFlush;
 
     HttpRival(String name, LedgerCounters counters, Way.Call call) {
         this.counters = counters;
@@ -41,6 +42,17 @@ final class HttpRival {
     /** Returns how often a measured request has committed. Rounding removes the few commits of background tasks. */
     long commits() {
         return Math.round((double) measuredCommits / measuredRequests);
+    }
+
+    /** Declares that each request updates its record once more, because JPA's flush changes its result. */
+    HttpRival expectUpdateAfterFlush() {
+        updatesAfterFlush = 1;
+        return this;
+    }
+
+    /** Returns how many updates of records the commits imply. A request's first commit inserts its record. */
+    long expectedUpdates() {
+        return requests() * (commits() - 1 + updatesAfterFlush);
     }
 
     /** Returns the number of all requests, including those of the warm-up. */

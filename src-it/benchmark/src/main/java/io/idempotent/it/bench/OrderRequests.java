@@ -17,6 +17,14 @@ record OrderRequests(URI server, LedgerCounters counters) {
 
     private static final byte[] SMALL_ORDER = OrderBodies.withLines(0);
 
+    HttpTable withJpa() {
+        List<HttpRival> rivals = List.of(
+                withKey(HttpTable.PLAIN, endpoint(SQL, "jpa/plain", SMALL_ORDER)),
+                withKey(HttpTable.INBOX, endpoint(SQL, "jpa/inbox", SMALL_ORDER)),
+                withKey("header key", endpoint(SQL, "jpa/header", SMALL_ORDER)).expectUpdateAfterFlush());
+        return new HttpTable("With JPA: five reads, three writes and a returned entity", new HttpRivals(rivals));
+    }
+
     HttpTable small() {
         List<HttpRival> rivals = new ArrayList<>(ofEverySize(SMALL_ORDER));
         rivals.add(withToken("token", SQL));

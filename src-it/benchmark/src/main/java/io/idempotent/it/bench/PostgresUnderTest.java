@@ -16,6 +16,7 @@ final class PostgresUnderTest extends DatabaseUnderTest {
     private static final Inbox.Sql INBOX_SQL = new Inbox.Sql(
             List.of(
                     "CREATE TABLE ledger (id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY)",
+                    "CREATE TABLE purchase (id BIGSERIAL PRIMARY KEY, version INT, number TEXT, total INT)",
                     "CREATE TABLE inbox (id TEXT PRIMARY KEY, received TIMESTAMPTZ DEFAULT now(), result BYTEA)",
                     "CREATE TABLE complete_inbox (id TEXT PRIMARY KEY, hash BYTEA NOT NULL,"
                             + " received TIMESTAMPTZ NOT NULL DEFAULT now(), result BYTEA) WITH (fillfactor = 90)",

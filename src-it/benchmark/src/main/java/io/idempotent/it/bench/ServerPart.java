@@ -18,6 +18,7 @@ import io.idempotent.testing.Jars;
 import io.idempotent.testing.Page;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -30,6 +31,15 @@ final class ServerPart implements Part {
     private static final Duration DISTANT_WARM_UP = Duration.ofSeconds(90);
     private static final String LOCAL_DATASOURCE = "java:comp/DefaultDataSource";
     private static final String DISTANT_DATASOURCE = "jdbc/distant";
+
+    /** The shared cache is off, as it must be on several nodes, so that each read reaches the database. */
+    private static final String UNIT = """
+            <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+              <persistence-unit name="shop">
+                <jta-data-source>%s</jta-data-source>
+                <shared-cache-mode>NONE</shared-cache-mode>
+              </persistence-unit>
+            </persistence>""";
 
     /** The share of updates that may come from elsewhere, for example from the lease renewal of a slow request. */
     private static final double STRAY_UPDATES = 0.005;
@@ -47,7 +57,8 @@ final class ServerPart implements Part {
                     LedgerCounters counters = new LedgerCounters(postgres, database)) {
                 OrderRequests requests = new OrderRequests(server.address(), counters);
                 requests.checkThatInboxReplays();
-                List<HttpTable> tables = List.of(requests.small(), requests.large(Selection.lines()));
+                List<HttpTable> tables =
+                        List.of(requests.withJpa(), requests.small(), requests.large(Selection.lines()));
                 HttpRivals rivals = new HttpRivals(tables.stream()
                         .flatMap(table -> table.rivals().all().stream())
                         .toList());
@@ -125,18 +136,15 @@ final class ServerPart implements Part {
                         // The default is too small for an order of thousands of lines.
                         "idempotent.max-result=67108864",
                         setting)
-                .addPackage(OrderApplication.class.getPackage());
+                .addPackage(OrderApplication.class.getPackage())
+                .addAsResource(new StringAsset(UNIT.formatted(datasource)), "META-INF/persistence.xml");
     }
 
-    /**
-     * Confirms the reported commits with PostgreSQL's statistics. A request's first commit inserts its record, and each
-     * further commit must have updated that record once.
-     */
+    /** Confirms the reported commits with PostgreSQL's statistics. */
     private static void checkUpdates(HttpRivals rivals, PostgresUnderTest postgres, String database)
             throws SQLException {
-        long expected = rivals.all().stream()
-                .mapToLong(rival -> rival.requests() * (rival.commits() - 1))
-                .sum();
+        long expected =
+                rivals.all().stream().mapToLong(HttpRival::expectedUpdates).sum();
         long updates = postgres.updatedRecords(database);
         String found = updates + " updates of records, and the commits imply " + expected;
         System.out.println("  " + found);

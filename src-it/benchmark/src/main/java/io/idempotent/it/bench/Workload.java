@@ -11,6 +11,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.idempotent.it.bench.war.PurchaseResource;
+
 /** What the {@link Ledger} does before it inserts its row. */
 enum Workload {
     ONE_INSERT,
@@ -18,7 +20,7 @@ enum Workload {
     /** Reads five articles by their primary keys, updates one, and inserts an order line. */
     ORDER;
 
-    private static final int ARTICLES = 10_000;
+    private static final int ARTICLES = PurchaseResource.ARTICLES;
     private static final int READS = 5;
 
     /** Returns the statements that create and fill the tables of {@link #ORDER}, on any database. */

@@ -51,15 +51,7 @@ public class OrderResource {
     @POST
     @Path("inbox")
     public byte[] withInbox(@HeaderParam(KEY) String key, Order order) throws SQLException {
-        if (!inbox.reserve(key, order)) {
-            return inbox.replay(key, order);
-        }
-        try {
-            return inbox.bookAndStore(key, order);
-        } catch (SQLException | RuntimeException failure) {
-            inbox.release(key);
-            throw failure;
-        }
+        return ReservingInbox.runOnce(inbox, key, order, () -> inbox.bookAndStore(key, order));
     }
 
     @POST

@@ -27,6 +27,8 @@ import io.idempotent.it.bench.war.OrderApplication.Order;
  */
 @ApplicationScoped
 public class ReservingInbox {
+    static final String STORE = "UPDATE complete_inbox SET result = ? WHERE id = ?";
+
     private static final int IN_PROGRESS = 409;
     private static final int KEY_REUSED = 422;
 
@@ -38,6 +40,33 @@ public class ReservingInbox {
     @Inject
     OrderLedger ledger;
 
+    /** Does a request's work, stores the body of its response, and returns that body. */
+    public interface Booking {
+        byte[] run() throws SQLException;
+    }
+
+    /** Books or replays. It is static, so that its calls pass the interceptors of the inbox's client proxy. */
+    static byte[] runOnce(ReservingInbox inbox, String key, Order order, Booking booking) throws SQLException {
+        if (!inbox.reserve(key, order)) {
+            return inbox.replay(key, order);
+        }
+        try {
+            return booking.run();
+        } catch (SQLException | RuntimeException failure) {
+            inbox.release(key);
+            throw failure;
+        }
+    }
+
+    @Transactional(rollbackOn = Exception.class)
+    public byte[] inTransaction(Booking booking) throws SQLException {
+        return booking.run();
+    }
+
+    public byte[] serialize(Object result) {
+        return json.toJson(result).getBytes(StandardCharsets.UTF_8);
+    }
+
     /** Returns whether the key is new. */
     @Transactional(value = TxType.REQUIRES_NEW, rollbackOn = Exception.class)
     public boolean reserve(String key, Order order) throws SQLException {
@@ -47,8 +76,8 @@ public class ReservingInbox {
     /** Returns the response's body. It is serialized only once, for the table and for the client. */
     @Transactional(rollbackOn = Exception.class)
     public byte[] bookAndStore(String key, Order order) throws SQLException {
-        byte[] response = json.toJson(ledger.book(order)).getBytes(StandardCharsets.UTF_8);
-        update("UPDATE complete_inbox SET result = ? WHERE id = ?", response, key);
+        byte[] response = serialize(ledger.book(order));
+        update(STORE, response, key);
         return response;
     }
 
