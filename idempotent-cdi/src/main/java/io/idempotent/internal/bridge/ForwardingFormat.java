@@ -25,6 +25,11 @@ public interface ForwardingFormat extends AnswerFormat {
         return Optional.empty();
     }
 
+    /** Returns the response to a result, unless the result cannot change or is not sent to a client. */
+    default Optional<MutableResponse> findMutableResponse(Object result) {
+        return Optional.empty();
+    }
+
     @Override
     default boolean covers(Type declared) {
         return format().covers(declared);

@@ -13,13 +13,22 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 
+import com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionSynchronizationRegistryImple;
+import io.idempotent.it.hidden.Disturbances;
+import io.idempotent.it.hidden.HiddenFieldCases;
+import io.idempotent.it.hidden.Hiders;
+import io.idempotent.it.hidden.Hirings;
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.jaxrs.fixtures.Database;
 import io.idempotent.jaxrs.fixtures.Receipts;
+import io.idempotent.jaxrs.fixtures.RetryNode;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.spi.PrincipalResolver;
+import io.idempotent.testing.DefaultsLevel;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,12 +48,54 @@ public class TransactionalResolverTest {
         @Transactional
         public Optional<String> principal() {
             COMPLETED.add(database.number("SELECT COUNT(*) FROM idempotency_reservation WHERE result IS NOT NULL"));
+            if (Boolean.getBoolean("tests.resolver.catches")) {
+                // A resolver that catches the failure of its query leaves the transaction marked for rollback.
+                new TransactionSynchronizationRegistryImple().setRollbackOnly();
+                return Optional.empty();
+            }
             throw new IllegalStateException("The request has no API key");
         }
     }
 
+    private static RetryNode startHirings(String level, boolean hasResolver) throws Exception {
+        Map<String, String> settings = Map.of(
+                "tests.resolver",
+                String.valueOf(hasResolver),
+                "tests.resolver.catches",
+                "true",
+                "idempotent.lease",
+                "5s");
+        return new RetryNode(level, settings, Hirings.class, Hiders.class, Disturbances.class);
+    }
+
+    @Tag("one-runtime")
+    @ParameterizedTest
+    @ValueSource(strings = {"1.2", DefaultsLevel.NEWEST})
+    void hiddenField_staysHidden(String level) throws Exception {
+        try (RetryNode node = startHirings(level, true)) {
+            assertThat(HiddenFieldCases.cases(1))
+                    .flatMap(new HiddenFieldCases(node, level)::breaches)
+                    .isEmpty();
+        }
+    }
+
+    /** Without a resolver, the commit binds the response to its caller. */
     @Test
-    void guestsCall_commitsAndIsReplayed() throws Exception {
+    @Tag("one-runtime")
+    void duplicateAfterACrash_getsTheSameAsWithoutAResolver() throws Exception {
+        assertThat(sendDuplicatesAfterCrash(true)).isNotEmpty().containsAllEntriesOf(sendDuplicatesAfterCrash(false));
+    }
+
+    private static Map<String, String> sendDuplicatesAfterCrash(boolean hasResolver) throws Exception {
+        try (RetryNode node = startHirings(DefaultsLevel.NEWEST, hasResolver)) {
+            return new HiddenFieldCases(node, DefaultsLevel.NEWEST).sendDuplicatesAfterCrash(node::saveNewestRecord);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"entity", "response"})
+    void guestsCall_commitsAndIsReplayed(String method) throws Exception {
+        COMPLETED.clear();
         Map<String, String> settings = Map.of(
                 "idempotent.defaults",
                 "1.3",
@@ -55,7 +106,7 @@ public class TransactionalResolverTest {
                 "tests.resolver",
                 "true");
         try (RunningServer server = RunningServer.with(settings, Receipts.ByArgument.class)) {
-            HttpRequest.Builder request = server.request("receipts/argument/entity")
+            HttpRequest.Builder request = server.request("receipts/argument/" + method)
                     .header("Idempotency-Key", "first")
                     .POST(HttpRequest.BodyPublishers.noBody());
             HttpResponse<byte[]> first = server.send(request);

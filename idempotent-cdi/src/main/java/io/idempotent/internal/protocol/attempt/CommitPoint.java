@@ -2,12 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol.attempt;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
@@ -274,39 +269,10 @@ public final class CommitPoint {
                                     + " written is committed, too. Let each run have a transaction of its own: set, at build"
                                     + " time if the runtime has one, mp.fault.tolerance.interceptor.priority=180");
         }
+        FlushedResult flushed = FlushedResult.prepare(attempt, result);
         write(attempt, OutcomeSerializer.result(attempt, result));
         attempt.commitCheck().ifPresent(check -> check.resultWritten(attempt, transaction));
-        if (attempt.outcomes().holdEntities()) {
-            Object snapshot = snapshot(result);
-            transaction.beforeCommit(() -> rewrite(attempt, snapshot));
-        }
-    }
-
-    /** Copies a list or map, because the caller may modify the returned collection before the transaction commits. */
-    private static @Nullable Object snapshot(@Nullable Object result) {
-        if (result instanceof List<?> list) {
-            return new ArrayList<>(list);
-        }
-        return result instanceof Map<?, ?> map && !(result instanceof SortedMap) ? new LinkedHashMap<>(map) : result;
-    }
-
-    /**
-     * Serializes the result again, and updates the record if the result has changed. JPA assigns ids, versions and
-     * timestamps to entities when it flushes them, just before the commit.
-     */
-    private static void rewrite(Attempt attempt, @Nullable Object result) {
-        try {
-            StoreEntry latest = OutcomeSerializer.result(attempt, result);
-            if (!attempt.completion().equals(Optional.of(latest.completion()))) {
-                latest.completion().outcome().ifPresent(outcome -> {
-                    attempt.report(state -> state.written(latest));
-                    requireApplied(attempt, attempt.steps().rewrite(attempt, outcome));
-                });
-            }
-        } catch (RuntimeException reason) {
-            attempt.report(state -> state.vetoed(reason));
-            throw reason;
-        }
+        flushed.storeBeforeCommit(transaction);
     }
 
     static void orRollBack(Transaction transaction, Runnable step) {

@@ -47,6 +47,9 @@ public interface DatabaseStore extends IdempotencyStore {
     /** Returns whether a reservation can commit without waiting for the disk, as {@link Reservation#commitsAsync} asks. */
     boolean hasAsyncCommit();
 
+    /** Returns whether {@link #amend} is known to work once the commit of the caller's transaction has begun. */
+    boolean canWriteDuringCommit();
+
     // The following methods use a hint to choose their first statement, for example a read instead of an insert.
 
     Acquisition acquire(Reservation reservation, KeyHint hint);

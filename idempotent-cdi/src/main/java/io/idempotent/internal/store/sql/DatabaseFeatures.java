@@ -29,6 +29,8 @@ public record DatabaseFeatures(
          * can be rejected. Some pools report that mode even inside a transaction.
          */
         RELIABLE_AUTO_COMMIT_FLAG,
+        /** A connection that is obtained during a commit, after JPA's flush, still takes part in the transaction. */
+        ENLISTMENT_DURING_COMMIT,
         /** An SQL error aborts its transaction, and the driver reports that ({@link AbortWatch}). */
         REPORTED_ABORTS,
         /**

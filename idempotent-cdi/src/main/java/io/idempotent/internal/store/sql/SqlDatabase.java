@@ -273,7 +273,7 @@ public final class SqlDatabase implements Session.Runner {
      *
      * <p>Returns false without running the check if the application may have switched the thread to another database.
      */
-    boolean checkAtCommit(SqlFunction<Session, Boolean> check) throws SQLException {
+    public boolean checkAtCommit(SqlFunction<Session, Boolean> check) throws SQLException {
         return route.isFixed() && route.follow(() -> onConnectionOfCallers(check, IllegalStateException::new));
     }
 

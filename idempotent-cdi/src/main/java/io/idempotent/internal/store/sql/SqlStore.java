@@ -66,6 +66,11 @@ public final class SqlStore implements DatabaseStore {
         return database.dialect().asyncReserve().isPresent();
     }
 
+    @Override
+    public boolean canWriteDuringCommit() {
+        return database.has(DatabaseFeatures.Feature.ENLISTMENT_DURING_COMMIT) && database.hasFixedRoute();
+    }
+
     /** Returns the database in which this store has its rows. */
     public SqlDatabase database() {
         return database;

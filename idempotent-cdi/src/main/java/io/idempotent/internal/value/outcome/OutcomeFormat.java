@@ -19,6 +19,7 @@ import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.IdempotencyException;
 import io.idempotent.ResultNotStorableException;
 import io.idempotent.internal.bridge.ForwardingFormat;
+import io.idempotent.internal.bridge.MutableResponse;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.types.UnusableValueException;
 import io.idempotent.internal.value.outcome.OutcomeWithResponse.Rule;
@@ -345,6 +346,17 @@ public final class OutcomeFormat {
     /** Returns whether results have held JPA entities, which can change again when their transaction commits. */
     public boolean holdEntities() {
         return roundTrip.metEntities();
+    }
+
+    /** Returns the HTTP response as which a result is stored, if that response can change during the commit. */
+    public Optional<MutableResponse> findMutableResponse(@Nullable Object result) {
+        if (result != null
+                && isReplayed
+                && isResponse()
+                && responses.orElseThrow() instanceof ForwardingFormat format) {
+            return format.findMutableResponse(result);
+        }
+        return Optional.empty();
     }
 
     /**

@@ -433,6 +433,9 @@ public final class Comparison {
                 && getter(field).filter(getter -> isEmpty(read(getter, first))).isPresent()) {
             return null;
         }
+        if (isStoredAsJson && value != null && copy == null && Visibility.isHidden(first.getClass(), field.getName())) {
+            return " would come back as null, because an annotation such as @JsonbTransient or @XmlTransient hides it";
+        }
         return different(value, copy);
     }
 

@@ -106,7 +106,7 @@ final class ResultFields {
      * Returns whether the class is a JPA entity, mapped superclass or embeddable. The annotations are compared by name,
      * since JPA is optional.
      */
-    private static boolean isManaged(Class<?> type) {
+    static boolean isManaged(Class<?> type) {
         return DeclaredTypes.superclasses(type).stream()
                 .flatMap(each -> Arrays.stream(each.getAnnotations()))
                 .anyMatch(annotation ->

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import jakarta.json.bind.annotation.JsonbCreator;
 import jakarta.json.bind.config.PropertyVisibilityStrategy;
 
+import io.idempotent.internal.support.platform.QuarkusAccessors;
 import io.idempotent.internal.support.platform.Weaving;
 import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.support.types.JdkClasses;
@@ -164,9 +165,26 @@ enum Visibility implements PropertyVisibilityStrategy {
                         .equals(property))
                 .toList();
         boolean isForJson = members.stream().anyMatch(Visibility::isGetterForJson);
-        return members.stream()
-                .flatMap(Visibility::annotations)
-                .anyMatch(annotation -> isHiding(annotation) && !(isForJson && isNamed(annotation, XML)));
+        for (AnnotatedElement member : members) {
+            List<Annotation> hiding =
+                    annotations(member).filter(Visibility::isHiding).toList();
+            for (Annotation annotation : hiding) {
+                boolean isOnlyForXml =
+                        isNamed(annotation, XML) && (isForJson || hasGeneratedAccessors(member, members));
+                if (!isOnlyForXml) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private static boolean hasGeneratedAccessors(AnnotatedElement member, List<AnnotatedElement> ofProperty) {
+        return member instanceof Field field
+                && ResultFields.isManaged(field.getDeclaringClass())
+                && ofProperty.stream()
+                        .anyMatch(other ->
+                                other instanceof Method method && QuarkusAccessors.isGeneratedSetter(field, method));
     }
 
     /** Returns a member's annotations, their meta-annotations, and a {@code @JsonIgnoreType} on the member's type. */

@@ -76,6 +76,11 @@ public final class StagedDatabase extends StagedStore implements DatabaseStore, 
     }
 
     @Override
+    public boolean canWriteDuringCommit() {
+        return true;
+    }
+
+    @Override
     public boolean hasAsyncCommit() {
         return true;
     }

@@ -80,6 +80,26 @@ public final class EntityGraph {
     }
 
     /**
+     * Returns whether an entity has nothing but Java records, enums, and the values and containers of the JDK and of
+     * JSON-P. Neither JPA nor an observer can then set one of its properties.
+     */
+    public static boolean consistsOfRecords(Object entity) {
+        Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        Deque<Object> open = new ArrayDeque<>(List.of(entity));
+        while (!open.isEmpty()) {
+            Object value = open.remove();
+            if (value instanceof Record) {
+                open.addAll(nestedInFields(value, field -> true));
+            } else if (value.getClass().isArray() || isOfJdk(value.getClass())) {
+                open.addAll(seen.add(value) ? nestedElements(value) : List.of());
+            } else if (!(value instanceof Enum<?> || value instanceof JsonValue)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /**
      * Returns whether a class has an instance method or an annotated field. Either could make a serializer write the
      * same object differently in a replay.
      */

@@ -285,28 +285,24 @@ final class Duplicate {
     /**
      * Replays a {@link ResultDraft}. The first response may not have been sent yet, so whatever changes a result after
      * the commit must do so again. The retry therefore gets the stored result. The draft replaces its body only if the
-     * result is now written differently, for example in another order, and no interceptor has changed or rejected it.
+     * result is now written differently, for example in another order, and no interceptor has replaced or rejected it.
      */
     private @Nullable Object fromResultDraft(StoredResponse draft) {
         Object result = outcome.isMissing() ? null : outcome.get();
-        Optional<StoredResponse> again = rendered(result);
+        Optional<StoredResponse> again = Optional.ofNullable(result).flatMap(facts.renderer()::rendered);
         if (again.isPresent() && ResultDraft.isReproducedBy(again.get(), draft)) {
             return result;
         }
         Replay replay = replayOf(Optional.of(draft), null);
         onResponse.accept(made -> {
             made.getHeaders().putSingle(Replay.HEADER, "true");
-            if (made.getStatus() >= 300 || !rendered(made.getEntity()).equals(again)) {
+            if (made.getStatus() >= 300 || made.getEntity() != result) {
                 return Optional.empty();
             }
             replay.replace(made, result != null);
             return Optional.of(replay);
         });
         return result;
-    }
-
-    private Optional<StoredResponse> rendered(@Nullable Object entity) {
-        return Optional.ofNullable(entity).flatMap(facts.renderer()::rendered);
     }
 
     private Replay replayOf(Optional<StoredResponse> response, @Nullable Object result) {

@@ -293,6 +293,14 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
     }
 
     /**
+     * Returns the tag for a draft whose caller is not known at the commit. It stays in the record only if no response
+     * follows, as after a crash. Every duplicate then counts as another caller's if the body may depend on the caller.
+     */
+    static String boundToUnknown(ResponseTraits traits) {
+        return traits.isBodySeen() ? BoundResponse.NO_CALLER : BoundResponse.UNKNOWN_CALLER;
+    }
+
+    /**
      * Returns whether a duplicate comes from the caller to whom a response is bound.
      *
      * @param hidesMore finds out whether the entity hides data from the duplicate that the stored body has. That
@@ -301,6 +309,9 @@ record ReplayPolicy(boolean isExact, boolean isStrict, boolean storesResults, Ke
     boolean isSameCaller(String boundTo, Recipient duplicate, BooleanSupplier hidesMore) {
         if (hasOneCaller() || boundTo.equals(duplicate.exact())) {
             return true;
+        }
+        if (boundTo.equals(BoundResponse.UNKNOWN_CALLER)) {
+            return !hidesMore.getAsBoolean();
         }
         return boundTo.equals(duplicate.principal()) && (retries == Retries.DECLARED || !hidesMore.getAsBoolean());
     }

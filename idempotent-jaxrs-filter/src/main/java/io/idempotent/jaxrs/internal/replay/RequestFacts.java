@@ -109,6 +109,14 @@ final class RequestFacts {
         return bridge.allowsAnonymous(operation.name()) ? Retries.DECLARED : Retries.RECOGNIZED;
     }
 
+    /**
+     * Returns whether {@link #recipient} would ask a {@code PrincipalResolver}. That must not happen in the method's
+     * transaction, which a resolver that throws for a guest would roll back.
+     */
+    boolean needsResolver() {
+        return recipient == null && pipeline.bridge().hasPrincipalResolver();
+    }
+
     Recipient recipient() {
         Recipient known = recipient;
         if (known == null) {

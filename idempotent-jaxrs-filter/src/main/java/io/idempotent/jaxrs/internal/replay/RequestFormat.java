@@ -11,6 +11,7 @@ import java.util.function.Function;
 import jakarta.ws.rs.container.AsyncResponse;
 
 import io.idempotent.internal.bridge.ForwardingFormat;
+import io.idempotent.internal.bridge.MutableResponse;
 import io.idempotent.spi.AnswerFormat;
 import io.idempotent.spi.Bytes;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,25 @@ import org.jspecify.annotations.Nullable;
 record RequestFormat(FirstRequest first, ResultRenderer format, ResponsePath path) implements ForwardingFormat {
     @Override
     public boolean awaitsResponse(@Nullable Object outcome) {
-        return first.ended(outcome) != ReplayPolicy.Storage.OUTCOME || (outcome != null && path.isStreamed(outcome));
+        first.ended(outcome);
+        return first.awaitsResponse() || (outcome != null && path.isStreamed(outcome));
+    }
+
+    @Override
+    public Optional<MutableResponse> findMutableResponse(Object result) {
+        return ResponsePath.isMutable(result) ? Optional.of(new ResponseTo(result, first)) : Optional.empty();
+    }
+
+    private record ResponseTo(Object result, FirstRequest first) implements MutableResponse {
+        @Override
+        public boolean hasChanged() {
+            return first.isDraftOutdated(result);
+        }
+
+        @Override
+        public void awaitSentResponse() {
+            first.distrustDraft();
+        }
     }
 
     @Override

@@ -247,6 +247,18 @@ final class ResponsePath {
                 && response.getHeaders().isEmpty();
     }
 
+    /** Returns whether the body of a result can change after the method has returned. */
+    static boolean isMutable(Object result) {
+        Object entity = entity(result);
+        return entity != null && !EntityGraph.consistsOfRecords(entity);
+    }
+
+    /** Returns whether the body of a result is an object that a serializer writes, and so neither text nor bytes. */
+    static boolean hasObjectAsBody(Object outcome) {
+        Object entity = outcome instanceof Throwable ? null : entity(outcome);
+        return entity != null && StoredResponse.Entity.of(entity) == StoredResponse.Entity.OBJECT;
+    }
+
     private static @Nullable Object entity(Object outcome) {
         Object entity = Quarkus.standardResponse(outcome) instanceof Response response ? response.getEntity() : outcome;
         return entity instanceof GenericEntity<?> generic ? generic.getEntity() : entity;

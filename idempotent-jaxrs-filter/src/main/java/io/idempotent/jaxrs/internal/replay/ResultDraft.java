@@ -21,10 +21,13 @@ import io.idempotent.spi.Bytes;
 record ResultDraft(Recipient recipient, StoredResponse response, Bytes content) {
     private static final String NOTE = "Proxy-Idempotent-Draft";
 
-    /** Serializes a result. Returns empty if the caller or the response cannot be known before the commit. */
+    /**
+     * Serializes a result. Returns empty if the caller or the response cannot be known before the commit. The response
+     * is known only for a result that consists of records.
+     */
     static Optional<ResultDraft> of(Object result, String resultDigest, ResponseTraits traits, RequestFacts facts) {
         Optional<Recipient> caller = facts.draftRecipient();
-        if (caller.isEmpty()) {
+        if (caller.isEmpty() || ResponsePath.isMutable(result)) {
             return Optional.empty();
         }
         // A runtime can have a writer that turns any object into text, and yet send JSON if the method names no type.

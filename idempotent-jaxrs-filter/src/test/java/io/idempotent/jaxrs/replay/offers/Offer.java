@@ -82,6 +82,8 @@ final class Offer {
         RESPONSE,
         RESULT,
         ESTIMATE,
+        COSTING,
+        TENDER,
         PLAIN,
         GUARDED,
         ALLOWING_GUESTS

@@ -65,6 +65,13 @@ public final class OfferResources {
     /** Deploying a method takes time, so only some filters have these. */
     public abstract static class FurtherMethods extends Methods {
         @POST
+        @Path("COSTING/{id}")
+        @Transactional
+        public Prices.Costing costing(@PathParam("id") String id) {
+            return (Prices.Costing) Offer.current().run();
+        }
+
+        @POST
         @Path("ESTIMATE/{id}")
         @Transactional
         public Estimate estimate(@PathParam("id") String id) {
@@ -76,6 +83,13 @@ public final class OfferResources {
     @Idempotent(key = "#{id}", replayOn = Declined.class)
     @ApplicationScoped
     public static class Unfiltered extends FurtherMethods {
+        @POST
+        @Path("TENDER/{id}")
+        @Transactional
+        public Prices.Tender tender(@PathParam("id") String id) {
+            return (Prices.Tender) Offer.current().run();
+        }
+
         @POST
         @Path("GUARDED/{id}")
         @Guarded

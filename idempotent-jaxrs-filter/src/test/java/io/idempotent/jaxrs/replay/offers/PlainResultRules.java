@@ -60,8 +60,8 @@ interface PlainResultRules {
     @ParameterizedTest
     @EnumSource(names = {"NONE", "DECLARED_HEADERS"})
     default void draft_showsAnotherCallerNothingThatAGetterHides(Behind behind) {
-        Offer offer = new Offer(behind, Endpoint.ESTIMATE)
-                .returning(() -> Estimate.costing(60))
+        Offer offer = new Offer(behind, Endpoint.COSTING)
+                .returning(() -> new Prices.Costing(60, 100))
                 .unsent();
 
         assertThat(List.of(offer.to(CLERK), offer.to(CUSTOMER), offer.to(GUEST), offer.to(Caller.COLLEAGUE)))
@@ -70,8 +70,8 @@ interface PlainResultRules {
 
     @Test
     default void response_belongsToAUserWhoBecomesKnownAfterTheRequestFilters() {
-        Offer offer = new Offer(Behind.NONE, Endpoint.ESTIMATE)
-                .returning(() -> Estimate.costing(60))
+        Offer offer = new Offer(Behind.NONE, Endpoint.COSTING)
+                .returning(() -> new Prices.Costing(60, 100))
                 .changingItsRequest(request -> {
                     request.getHeaders().putSingle(TestLogin.HEADER, "ann");
                     new TestLogin().filter(request);
@@ -79,6 +79,29 @@ interface PlainResultRules {
 
         assertThat(offer.to(Caller.user("gateway staff"))).isEqualTo(WITH_COST);
         assertThat(offer.to(Caller.user("gateway"))).isEqualTo(GONE);
+    }
+
+    /** An observer of the commit could still set a property of such a result. */
+    @Test
+    default void resultWithAClassThatIsNoRecord_hasNoDraft() {
+        Offer bare = new Offer(Behind.NONE, Endpoint.ESTIMATE).returning(() -> Estimate.costing(60));
+        Offer nested = new Offer(Behind.NONE, Endpoint.TENDER)
+                .returning(() -> new Prices.Tender(List.of(Estimate.costing(60))));
+
+        for (Offer offer : List.of(bare, nested)) {
+            assertThat(offer.unsent().to(CLERK)).startsWith("200");
+            assertThat(offer.to(CLERK)).isEqualTo(GONE);
+        }
+    }
+
+    @Test
+    default void draft_isReplayed_ifAGetterReturnsANewValueEachTime() {
+        Offer offer = new Offer(Behind.NONE, Endpoint.TENDER)
+                .returning(() -> new Prices.Tender(List.of()))
+                .unsent();
+
+        assertThat(offer.to(CLERK)).startsWith("200");
+        assertThat(offer.to(CLERK)).containsIgnoringCase("stamp").isEqualTo(offer.to(CLERK));
     }
 
     @Test

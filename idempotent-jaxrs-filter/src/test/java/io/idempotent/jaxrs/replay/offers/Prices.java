@@ -34,6 +34,21 @@ public final class Prices {
         }
     }
 
+    /** Its accessor depends on the caller, which the library's analysis does not find. */
+    public record Costing(@Nullable Integer cost, int price) {
+        @Override
+        public @Nullable Integer cost() {
+            return Staff.isCalling() ? cost : null;
+        }
+    }
+
+    /** It consists of records only if it has no estimates. Its stamp is always new, as the time left would be. */
+    public record Tender(List<Estimate> estimates) {
+        public String getStamp() {
+            return UUID.randomUUID().toString();
+        }
+    }
+
     /** Its getter depends on the caller, which the library's analysis does not find. */
     public static class Estimate {
         public int price = 100;

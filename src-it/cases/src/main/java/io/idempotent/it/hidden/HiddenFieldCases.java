@@ -7,12 +7,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Sends a request and its duplicates in every combination, and compares what they get with the rule of exact replay. The
@@ -121,7 +123,7 @@ public final class HiddenFieldCases {
             boolean canBeStaged = switch (moment) {
                 case AFTER_RESPONSE -> true;
                 case DURING_FILTERS, AFTER_FILTER_THREW -> hider.method.matches("provided|opaque|empty");
-                case AFTER_COMMIT -> key != Key.HEADER && result.equals("entity");
+                case AFTER_COMMIT -> key != Key.HEADER;
             };
             return canBeStaged
                     && !(hider.isDeclared() && reason == Reason.METHOD)
@@ -130,7 +132,10 @@ public final class HiddenFieldCases {
 
         /** Returns whether the commit stores all that a duplicate needs, because the response passes no provider. */
         boolean isCompleteAtCommit(Client client) {
-            return (hider == Hider.GETTER && !client.hasResolver()) || hider == Hider.DECLARED_GETTER;
+            if (result.equals("entity")) {
+                return hider == Hider.DECLARED_GETTER;
+            }
+            return (hider == Hider.GETTER || hider == Hider.DECLARED_GETTER) && !client.hasResolver();
         }
 
         /** A key in a header belongs to its user. Without providers, its response is fixed for whoever has the key. */
@@ -205,6 +210,39 @@ public final class HiddenFieldCases {
             }
         }
         return breaches;
+    }
+
+    /**
+     * Returns what each duplicate of each case gets if the node has died right after the commit.
+     *
+     * @param saveRecord saves the newest record, and returns a task that restores it
+     */
+    public Map<String, String> sendDuplicatesAfterCrash(Supplier<Runnable> saveRecord) {
+        Map<Case, String> keys = new LinkedHashMap<>();
+        for (Case one : cases(1)) {
+            if (one.moment() == Moment.AFTER_COMMIT) {
+                keys.put(one, stageCrash(one, saveRecord));
+            }
+        }
+        Map<String, String> responses = new LinkedHashMap<>();
+        keys.forEach((one, key) ->
+                one.askers().forEach(asker -> responses.put(one + " " + asker, retry(one, asker, key))));
+        return responses;
+    }
+
+    /** Sends a first request, undoes what is stored after its commit, and returns its key. */
+    private String stageCrash(Case one, Supplier<Runnable> saveRecord) {
+        String key = UUID.randomUUID().toString();
+        String place = Hiders.CommitPause.PREFIX + key;
+        disturb("hold", place);
+        CompletableFuture<String> first = send(one, Asker.SAME_CALLER, key);
+        disturb("await", place);
+        Runnable restoreRecord = saveRecord.get();
+        disturb("release", place);
+        first.join();
+        retry(one, Asker.SAME_CALLER, key);
+        restoreRecord.run();
+        return key;
     }
 
     private String first(Case one, String key, Map<Asker, CompletableFuture<String>> early) {

@@ -112,9 +112,26 @@ final class GuaranteeWar {
         text(CLASSES + "META-INF/persistence.xml", UNIT.formatted(datasource, dialect));
         text("WEB-INF/ejb-jar.xml", EJBS);
         settings.put("idempotent.http.allow-anonymous", "true");
-        Path classes = BuildOutputs.program("scenarios/target/classes");
-        return with(classes, ".*/scenarios/(callers/(?!mappers/).*|(Database|Scenarios).class)")
-                .with(classes, ".*/callers/mappers/(" + mappers.classNames() + ").class");
+        return withScenarios("callers/(?!mappers/).*|(Database|Scenarios).class")
+                .withScenarios("callers/mappers/(" + mappers.classNames() + ").class");
+    }
+
+    /** Adds the application of {@link DuplicateMoments}, without its {@code PrincipalResolver}. */
+    GuaranteeWar withTasks() {
+        text(CLASSES + "META-INF/persistence.xml", UNIT.formatted(datasource, dialect));
+        return withScenarios("tasks/(?!ejb/Logins).*|Scenarios.class");
+    }
+
+    /** Adds the classes whose paths below the package of the scenarios match. */
+    GuaranteeWar withScenarios(String pattern) {
+        return with(BuildOutputs.program("scenarios/target/classes"), ".*/scenarios/(" + pattern + ")");
+    }
+
+    /** Limits the pools that the application has defined. */
+    GuaranteeWar withPoolSize(int connections) {
+        String limit = "<max-pool-size>" + connections + "</max-pool-size><min-pool-size>";
+        text("WEB-INF/web.xml", WEB_APP.formatted(definitions).replace("<min-pool-size>", limit));
+        return this;
     }
 
     /** Adds a generated application, with the part of the test that runs inside the server. */

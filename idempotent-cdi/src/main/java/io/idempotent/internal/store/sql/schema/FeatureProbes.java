@@ -3,21 +3,28 @@
 package io.idempotent.internal.store.sql.schema;
 
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.idempotent.internal.store.sql.DatabaseFeatures;
 import io.idempotent.internal.store.sql.DatabaseFeatures.Feature;
 import io.idempotent.internal.store.sql.RedactedSqlError;
+import io.idempotent.internal.store.sql.Row;
 import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.Session.SqlFunction;
 import io.idempotent.internal.store.sql.SqlDatabase;
+import io.idempotent.internal.store.sql.statement.Parameters;
+import io.idempotent.internal.store.sql.statement.SqlStatement;
 import io.idempotent.internal.store.sql.statement.TextEncoding;
 import io.idempotent.internal.support.platform.PayaraPool;
 import io.idempotent.internal.support.platform.ServerNames;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.Warnings;
+import io.idempotent.internal.tx.JtaTransaction;
+import io.idempotent.spi.Reservation;
 
 /** Finds the {@link DatabaseFeatures} of a database at startup. Each finding applies at once, also to later probes. */
 public final class FeatureProbes {
@@ -50,6 +57,40 @@ public final class FeatureProbes {
                             "The server does not expose the connection of a transaction. With JPA an idempotent call may need a second one: make the"
                                     + " pool larger than the number of threads that use it, or use XA."),
                     RedactedSqlError.redact(other));
+        }
+    }
+
+    /** Checks whether a connection that is obtained during a commit sees a row that the transaction has inserted. */
+    void findEnlistmentDuringCommit() {
+        try {
+            if (Probe.retrying(database, this::isRowSeenDuringCommit)) {
+                database.updateFeatures(known -> known.with(Feature.ENLISTMENT_DURING_COMMIT));
+            }
+        } catch (Exception failure) {
+            RedactedSqlError.log(System.Logger.Level.DEBUG, "The check of a commit has failed", failure);
+        }
+    }
+
+    private boolean isRowSeenDuringCommit() throws Exception {
+        Reservation probe = Probe.reservation();
+        AtomicBoolean isSeen = new AtomicBoolean();
+        inTransaction(session -> {
+            JtaTransaction transaction =
+                    new JtaTransaction(database.registry(), database.registry().getTransactionKey());
+            transaction.beforeCommit(() -> isSeen.set(findsRow(probe)));
+            return SqlBackend.insert(session, probe);
+        });
+        return SqlBackend.remove(database, probe.digest()) && isSeen.get();
+    }
+
+    private boolean findsRow(Reservation probe) {
+        Parameters key = Parameters.of("digest", probe.digest());
+        try {
+            return database.checkAtCommit(
+                    session -> session.first(SqlStatement.READ, Row::read, key).isPresent());
+        } catch (SQLException | RuntimeException notEnlisted) {
+            RedactedSqlError.log(System.Logger.Level.DEBUG, "The pool enlists nothing during a commit", notEnlisted);
+            return false;
         }
     }
 

@@ -221,6 +221,7 @@ public final class SqlBackend {
             if (PayaraPool.isBehind(database.source())) {
                 probes.findPayaraPool();
             }
+            probes.findEnlistmentDuringCommit();
             probes.findAborts();
             probes.findXaBranches();
             probes.findTransactionIds();
@@ -333,12 +334,12 @@ public final class SqlBackend {
         return remove(database, probe.digest());
     }
 
-    private static int insert(Session session, Reservation probe) throws SQLException {
+    static int insert(Session session, Reservation probe) throws SQLException {
         return session.update(SqlStatement.RESERVE, Probe.values(probe));
     }
 
     /** Deletes the test row that a startup check has inserted, and returns whether that row existed. */
-    private static boolean remove(SqlDatabase database, Digest digest) throws Exception {
+    static boolean remove(SqlDatabase database, Digest digest) throws Exception {
         Optional<Row> row = database.inNewTransaction(
                 session -> session.first(SqlStatement.READ, Row::read, Parameters.of("digest", digest)));
         if (row.isPresent()) {

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.protocol.attempt;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+import io.idempotent.internal.bridge.MutableResponse;
+import io.idempotent.internal.protocol.state.ResultState.StoreEntry;
+import io.idempotent.internal.protocol.state.Transaction;
+import io.idempotent.internal.protocol.store.DatabaseStore;
+import io.idempotent.internal.support.settings.Message;
+import io.idempotent.spi.Bytes;
+import io.idempotent.spi.Completion;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores a result again if it changes during the commit. JPA assigns ids, versions and timestamps to entities when it
+ * flushes them, which is after the {@link CommitPoint} unless the method has flushed.
+ */
+final class FlushedResult {
+    private final Attempt attempt;
+    private final @Nullable Object result;
+    private final Optional<MutableResponse> response;
+
+    private FlushedResult(Attempt attempt, @Nullable Object result, Optional<MutableResponse> response) {
+        this.attempt = attempt;
+        this.result = result;
+        this.response = response;
+    }
+
+    /**
+     * Runs before the result is first stored. If its response cannot be stored again during the commit, duplicates wait
+     * for the sent response instead.
+     */
+    static FlushedResult prepare(Attempt attempt, @Nullable Object result) {
+        Optional<MutableResponse> response = attempt.outcomes().findMutableResponse(result);
+        if (response.isPresent() && !canWriteDuringCommit(attempt)) {
+            response.get().awaitSentResponse();
+        }
+        return new FlushedResult(attempt, result, response);
+    }
+
+    /** An application's store promises that write with {@code amend}, and the other stores write after the commit. */
+    private static boolean canWriteDuringCommit(Attempt attempt) {
+        return DatabaseStore.ifOpen(attempt.store())
+                .map(DatabaseStore::canWriteDuringCommit)
+                .orElse(true);
+    }
+
+    /** Runs after the result is first stored, and registers the step that follows JPA's flush. */
+    void storeBeforeCommit(Transaction transaction) {
+        if (response.isPresent()) {
+            Optional<Completion> written = attempt.completion();
+            transaction.beforeCommit(() -> {
+                // An interceptor may have run the method again, which has then written another outcome.
+                if (attempt.completion().equals(written)
+                        && response.orElseThrow().hasChanged()) {
+                    storeChangedResponse();
+                }
+            });
+        } else if (attempt.outcomes().holdEntities()) {
+            Object snapshot = copyCollection(result);
+            transaction.beforeCommit(() -> storeAgain(snapshot));
+        }
+    }
+
+    private void storeChangedResponse() {
+        if (canWriteDuringCommit(attempt)) {
+            storeAgain(result);
+            return;
+        }
+        attempt.warnings()
+                .once(
+                        Message.RESPONSE_CHANGED_AT_COMMIT,
+                        "its result changed during the commit, when this datasource cannot store it. Duplicates wait"
+                                + " for the sent response, but after a crash a retry gets the earlier values. Call"
+                                + " flush() before the method returns an entity");
+    }
+
+    /** Copies a list or map, because the caller may modify the returned collection before the transaction commits. */
+    private static @Nullable Object copyCollection(@Nullable Object result) {
+        if (result instanceof List<?> list) {
+            return new ArrayList<>(list);
+        }
+        return result instanceof Map<?, ?> map && !(result instanceof SortedMap) ? new LinkedHashMap<>(map) : result;
+    }
+
+    /** Serializes the result again, and updates the record if it differs. A failure rolls the transaction back. */
+    private void storeAgain(@Nullable Object flushed) {
+        try {
+            StoreEntry latest = OutcomeSerializer.result(attempt, flushed);
+            Optional<Bytes> outcome = latest.completion().outcome();
+            if (outcome.isPresent() && !attempt.completion().equals(Optional.of(latest.completion()))) {
+                attempt.report(state -> state.written(latest));
+                CommitPoint.requireApplied(attempt, attempt.steps().rewrite(attempt, outcome.get()));
+            }
+        } catch (RuntimeException reason) {
+            attempt.report(state -> state.vetoed(reason));
+            throw reason;
+        }
+    }
+}

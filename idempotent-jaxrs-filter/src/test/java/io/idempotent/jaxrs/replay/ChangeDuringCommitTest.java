@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.replay;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.Transactional;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+
+import com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionSynchronizationRegistryImple;
+import io.idempotent.Idempotent;
+import io.idempotent.KeyType;
+import io.idempotent.WhenInProgress;
+import io.idempotent.it.hidden.Disturbances;
+import io.idempotent.it.hidden.Hiders;
+import io.idempotent.it.hidden.Wire;
+import io.idempotent.jaxrs.fixtures.PoolDuringCommit;
+import io.idempotent.jaxrs.fixtures.RetryNode;
+import io.idempotent.testing.Eventually;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A result changes during the commit, as JPA's flush changes it, on pools that cannot all write at that moment. */
+@Tag("slow")
+@Tag("one-runtime")
+class ChangeDuringCommitTest {
+    private static final String FLUSHED = "{\"version\":1}";
+    private static final String WARNING = "IDEMPOTENT-487";
+
+    public static class Article {
+        public int version;
+    }
+
+    @Path("articles")
+    @Produces("application/json")
+    @ApplicationScoped
+    @Transactional
+    @Hiders.Pausable
+    public static class Articles {
+        @POST
+        @Path("{change}")
+        @Idempotent(type = KeyType.HEADER, whenInProgress = WhenInProgress.WAIT, waitLimit = "100ms")
+        public Article save(@HeaderParam("Idempotency-Key") String key, @PathParam("change") String change) {
+            Article article = new Article();
+            new TransactionSynchronizationRegistryImple().registerInterposedSynchronization(new Flush(article));
+            article.version = change.equals("early") ? 1 : 0;
+            return article;
+        }
+    }
+
+    private record Flush(Article article) implements Synchronization {
+        @Override
+        public void beforeCompletion() {
+            article.version = 1;
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            // The article does not change after the commit.
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ENLISTS, 1.3", "THROWS, 1.3", "DOES_NOT_ENLIST, 1.3", "DOES_NOT_ENLIST, 1.0"})
+    void duplicate_getsTheSentResponse_andWaitsOnlyIfTheCommitCannotStoreIt(PoolDuringCommit pool, String level)
+            throws Exception {
+        Map<String, String> settings = Map.of(PoolDuringCommit.SETTING, pool.name());
+        try (RetryNode node = new RetryNode(level, settings, Articles.class, Disturbances.class)) {
+            assertThat(save(node, "early").join()).isEqualTo(FLUSHED);
+            assertThat(node.log()).as("after a method that flushes").doesNotContain(WARNING);
+
+            node.post("disturbances/hold/committed-late", Map.of()).join();
+            CompletableFuture<String> first = save(node, "late");
+            node.post("disturbances/await/committed-late", Map.of()).join();
+            String beforeResponse = save(node, "late").join();
+            node.post("disturbances/release/committed-late", Map.of()).join();
+
+            assertThat(first.join()).isEqualTo(FLUSHED);
+            assertThat(beforeResponse).contains(pool == PoolDuringCommit.ENLISTS ? FLUSHED : "in-progress");
+            Eventually.holds(
+                    Duration.ofMinutes(1), () -> !save(node, "late").join().contains("in-progress"));
+            assertThat(save(node, "late").join()).isEqualTo(FLUSHED);
+            assertThat(node.log().contains(WARNING)).isEqualTo(pool != PoolDuringCommit.ENLISTS);
+        }
+    }
+
+    private static CompletableFuture<String> save(RetryNode node, String change) {
+        return node.post("articles/" + change, Map.of("Idempotency-Key", change))
+                .thenApply(Wire::body);
+    }
+}

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.scenarios.tasks.ejb;
+
+import jakarta.ejb.Stateless;
+import jakarta.ws.rs.Path;
+
+import io.idempotent.Idempotent;
+import io.idempotent.KeyType;
+import io.idempotent.WhenInProgress;
+import io.idempotent.it.scenarios.tasks.TaskResource;
+
+/** Serves the tasks as an EJB, with the key type {@code OPTIONAL_PARAM}. */
+@Path("tasks/EJB/OPTIONAL_PARAM")
+@Stateless
+@Idempotent(
+        type = KeyType.OPTIONAL_PARAM,
+        key = "#{title}",
+        whenInProgress = WhenInProgress.WAIT,
+        waitLimit = TaskResource.WAIT_LIMIT)
+public class OptionalParamEjb extends TaskResource {}

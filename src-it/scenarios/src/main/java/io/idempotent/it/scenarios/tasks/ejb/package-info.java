@@ -1,0 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+/** The part of the tasks application that needs EJBs. */
+package io.idempotent.it.scenarios.tasks.ejb;

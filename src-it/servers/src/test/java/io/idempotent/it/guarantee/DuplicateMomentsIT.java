@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.guarantee;
+
+import java.time.Duration;
+import io.idempotent.testing.Eventually;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+import io.idempotent.KeyType;
+import io.idempotent.it.guarantee.DuplicateMoments.Case;
+import io.idempotent.it.guarantee.DuplicateMoments.Change;
+import io.idempotent.it.guarantee.DuplicateMoments.Component;
+import io.idempotent.it.guarantee.DuplicateMoments.Result;
+import io.idempotent.it.scenarios.Tester;
+import io.idempotent.it.server.BuildOutputs;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.GlassFishServer;
+import io.idempotent.it.server.H2Server;
+import io.idempotent.it.server.HelidonServer;
+import io.idempotent.it.server.Http;
+import io.idempotent.it.server.OpenLibertyServer;
+import io.idempotent.it.server.PayaraMicroServer;
+import io.idempotent.it.server.Pool;
+import io.idempotent.it.server.QuarkusServer;
+import io.idempotent.it.server.ServerProcess;
+import io.idempotent.it.server.WildFlyServer;
+import io.idempotent.testing.DefaultsLevel;
+import io.idempotent.testing.Jdk;
+import io.idempotent.testing.RedisProcess;
+import io.idempotent.testing.Soak;
+import io.idempotent.testing.archive.TestArchives;
+import org.jboss.shrinkwrap.api.Filters;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.JavaArchive;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+import static io.idempotent.testing.TestDatabase.MARIADB;
+import static io.idempotent.testing.TestDatabase.POSTGRESQL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Runs {@link DuplicateMoments} on every server. Payara, GlassFish and Open Liberty have EclipseLink, and the others
+ * have Hibernate.
+ */
+@Execution(ExecutionMode.CONCURRENT)
+class DuplicateMomentsIT {
+    private static final int POOL_SIZE = 8;
+
+    /** After a crash, a duplicate waits for one lease if the record awaits its response. */
+    private static final Map<String, String> ENVIRONMENT = Map.of(
+            "IDEMPOTENT_LEASE", "5s",
+            "IDEMPOTENT_HTTP_ALLOW_ANONYMOUS", "true",
+            "IDEMPOTENT_HTTP_TOKEN_PER_MINUTE", "100000");
+
+    /** One deployment of the application, with its database and its cases. */
+    private record Installation(Deployment deployment, String url, List<Case> cases) {}
+
+    @Test
+    void sampleOnPayara() throws SQLException {
+        try (ServerProcess server =
+                new PayaraMicroServer("Payara Micro 6 moments sample", "payara-micro", Jdk.from(17))) {
+            Installation only = install(server, Pool.of(POSTGRESQL, false, false), 17, war -> war);
+            assertNoBreach(server, Map.of(), List.of(only));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void payara6() throws SQLException {
+        runOnEachPool(new PayaraMicroServer("Payara Micro 6 moments", "payara-micro", Jdk.from(17)), 1);
+    }
+
+    @Test
+    @Tag("slow")
+    void wildFly() throws SQLException {
+        runOnEachPool(new WildFlyServer("WildFly moments", "wildfly", Jdk.from(17)), 1);
+    }
+
+    @Test
+    @Tag("slow")
+    void payara7() throws SQLException {
+        runOnEachPool(new PayaraMicroServer("Payara Micro 7 moments", "payara-micro-7", Jdk.from(21)), 3);
+    }
+
+    @Test
+    @Tag("slow")
+    void glassFish() throws SQLException {
+        runOnEachPool(new GlassFishServer("GlassFish moments", Jdk.from(17)), 3);
+    }
+
+    @Test
+    @Tag("slow")
+    void openLiberty() throws SQLException {
+        runOnEachPool(new OpenLibertyServer("Open Liberty moments", Jdk.from(17)), 3);
+    }
+
+    @Test
+    @Tag("slow")
+    void quarkus() throws SQLException {
+        String url = POSTGRESQL.newUrl();
+        runProgram(
+                new QuarkusServer("Quarkus moments", Jdk.from(17), "tasks"),
+                url,
+                Map.of("QUARKUS_DATASOURCE_JDBC_URL", url));
+    }
+
+    /** This program has the other scenarios, too, and so Redis, a logged-in user and a {@code PrincipalResolver}. */
+    @Test
+    @Tag("slow")
+    void helidon() throws IOException, SQLException {
+        List<Path> jars = new ArrayList<>(BuildOutputs.files("helidon/target/jpa-libraries"));
+        jars.add(writeJarForHelidon());
+        H2Server database = H2Server.start("moments");
+        try (RedisProcess redis = RedisProcess.started()) {
+            Map<String, String> settings = Map.of(
+                    "DATABASE_URL", database.url(),
+                    "IDEMPOTENT_REDIS_ADDRESS", redis.address(),
+                    "IDEMPOTENT_HTTP_REPEATABLE_PROVIDERS", Tester.class.getName());
+            runProgram(
+                    new HelidonServer("Helidon MP moments", Jdk.from(21), jars.toArray(Path[]::new)),
+                    database.url(),
+                    settings);
+        } finally {
+            database.process().close();
+        }
+    }
+
+    private static Path writeJarForHelidon() throws IOException {
+        String unit = """
+                <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+                  <persistence-unit name="tasks" transaction-type="JTA">
+                    <jta-data-source>enlisted</jta-data-source>
+                    <class>io.idempotent.it.scenarios.tasks.Task</class>
+                    <class>io.idempotent.it.scenarios.tasks.Note</class>
+                  </persistence-unit>
+                </persistence>""";
+        JavaArchive scenarios = TestArchives.read(BuildOutputs.program("scenarios/target/classes"));
+        JavaArchive jar = ShrinkWrap.create(JavaArchive.class)
+                .merge(scenarios, Filters.include(".*/tasks/[^/]*class|.*/beans.xml"))
+                .addAsManifestResource(new StringAsset(unit), "persistence.xml");
+        return TestArchives.write(jar, BuildOutputs.newDirectory("wars").resolve("tasks.jar"));
+    }
+
+    private static void runProgram(ServerProcess server, String url, Map<String, String> settings) throws SQLException {
+        try (server) {
+            List<Case> cases = DuplicateMoments.cases(1, Component.BEAN, Component.SERVICE);
+            Deployment program = new Deployment("", Path.of(""), "api/stops");
+            assertNoBreach(server, settings, List.of(new Installation(program, url, cases)));
+        }
+    }
+
+    /** The third installation has a {@code PrincipalResolver} that rolls back the transaction in which it is asked. */
+    private static void runOnEachPool(ServerProcess server, int step) throws SQLException {
+        try (server) {
+            List<Installation> installations = List.of(
+                    install(server, Pool.of(POSTGRESQL, false, false), step, war -> war),
+                    install(server, Pool.of(POSTGRESQL, true, false), 5, war -> war),
+                    install(server, Pool.of(MARIADB, false, false), 3, war -> war.withScenarios("tasks/ejb/Logins.*")),
+                    install(
+                            server,
+                            Pool.of(MARIADB, true, false),
+                            7,
+                            war -> war.with(Map.of(DefaultsLevel.SETTING, "1.0"))));
+            assertNoBreach(server, Map.of(), installations);
+        }
+    }
+
+    private static Installation install(
+            ServerProcess server, Pool pool, int step, UnaryOperator<GuaranteeWar> variant) {
+        GuaranteeWar war =
+                variant.apply(new GuaranteeWar(server, pool).withTasks().withPoolSize(POOL_SIZE));
+        List<Case> cases = DuplicateMoments.cases(Soak.length(step, 1), Component.values());
+        return new Installation(war.write(pool.name(), "api/stops"), pool.url(), cases);
+    }
+
+    private static void assertNoBreach(
+            ServerProcess server, Map<String, String> settings, List<Installation> installations) throws SQLException {
+        Map<String, String> environment = new HashMap<>(ENVIRONMENT);
+        environment.putAll(settings);
+        server.start(
+                environment,
+                installations.stream().map(Installation::deployment).toList());
+        // Helidon responds before Flyway has run, which demands a schema without the tables of the entities.
+        Eventually.holds(Duration.ofMinutes(2), () -> server.log().contains(" operations. Stores: "));
+        List<String> breaches = new ArrayList<>();
+        for (Installation installation : installations) {
+            for (String breach : findBreaches(server, installation)) {
+                breaches.add(installation.deployment().name() + " " + breach);
+            }
+        }
+        assertThat(breaches).isEmpty();
+    }
+
+    private static List<String> findBreaches(ServerProcess server, Installation installation) throws SQLException {
+        try (TaskTables tables = new TaskTables(installation.url())) {
+            DuplicateMoments moments =
+                    new DuplicateMoments(new Http(server.address(installation.deployment())), tables);
+            for (Case one : installation.cases()) {
+                moments.sendWithDuplicates(one);
+            }
+            moments.sendDuplicatesAfterCrash();
+            moments.sendAtOnce(new Case(Component.BEAN, KeyType.HEADER, Result.ENTITY, Change.UPDATE), POOL_SIZE);
+            moments.returnHiddenFields();
+            return moments.breaches();
+        }
+    }
+}
