@@ -9,7 +9,7 @@
  * adds periods, and {@code reconcile} resolves attempts in doubt. {@code protocol.store} says what the protocol asks of
  * a store beyond the SPI.
  *
- * <p>This group may use {@code value} and {@code support}.
+ * <p>This group may use {@code value}, {@code bridge} and {@code support}.
  *
  * <p>Internal: may change any day.
  */

@@ -75,7 +75,8 @@ class ChangeDuringCommitTest {
     @CsvSource({"ENLISTS, 1.3", "THROWS, 1.3", "DOES_NOT_ENLIST, 1.3", "DOES_NOT_ENLIST, 1.0"})
     void duplicate_getsTheSentResponse_andWaitsOnlyIfTheCommitCannotStoreIt(PoolDuringCommit pool, String level)
             throws Exception {
-        Map<String, String> settings = Map.of(PoolDuringCommit.SETTING, pool.name());
+        // Redis would hold every duplicate back until the response is sent.
+        Map<String, String> settings = Map.of(PoolDuringCommit.SETTING, pool.name(), "idempotent.redis.address", "");
         try (RetryNode node = new RetryNode(level, settings, Articles.class, Disturbances.class)) {
             assertThat(save(node, "early").join()).isEqualTo(FLUSHED);
             assertThat(node.log()).as("after a method that flushes").doesNotContain(WARNING);

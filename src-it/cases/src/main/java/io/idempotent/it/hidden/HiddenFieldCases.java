@@ -135,7 +135,9 @@ public final class HiddenFieldCases {
             if (result.equals("entity")) {
                 return hider == Hider.DECLARED_GETTER;
             }
-            return (hider == Hider.GETTER || hider == Hider.DECLARED_GETTER) && !client.hasResolver();
+            // Redis holds a reserved key until its Response is sent, but knows nothing of a claim.
+            boolean passesNoProvider = hider == Hider.GETTER || hider == Hider.DECLARED_GETTER;
+            return passesNoProvider && key == Key.CLAIM && !client.hasResolver();
         }
 
         /** A key in a header belongs to its user. Without providers, its response is fixed for whoever has the key. */

@@ -18,7 +18,7 @@ import io.idempotent.it.guarantee.DuplicateMoments.Case;
 import io.idempotent.it.guarantee.DuplicateMoments.Change;
 import io.idempotent.it.guarantee.DuplicateMoments.Component;
 import io.idempotent.it.guarantee.DuplicateMoments.Result;
-import io.idempotent.it.scenarios.Tester;
+import io.idempotent.it.replay.ExactReplayIT;
 import io.idempotent.it.server.BuildOutputs;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.GlassFishServer;
@@ -81,6 +81,17 @@ class DuplicateMomentsIT {
         runOnEachPool(new PayaraMicroServer("Payara Micro 6 moments", "payara-micro", Jdk.from(17)), 1);
     }
 
+    /** The library cannot take JPA's connection here. Its write during the commit must still need no idle one. */
+    @Test
+    @Tag("slow")
+    void fullPoolBehindABean_onPayara() throws SQLException {
+        try (ServerProcess server = new PayaraMicroServer("Payara Micro 6 moments bean", "payara-micro", Jdk.from(17))) {
+            Installation all = install(server, Pool.of(POSTGRESQL, false, false), 1,
+                    war -> war.withScenarios("tasks/ejb/PoolBean.*").with(Map.of("idempotent.datasource", "default")));
+            assertNoBreach(server, Map.of(), List.of(new Installation(all.deployment(), all.url(), List.of())));
+        }
+    }
+
     @Test
     @Tag("slow")
     void wildFly() throws SQLException {
@@ -119,14 +130,13 @@ class DuplicateMomentsIT {
     @Test
     @Tag("slow")
     void helidon() throws IOException, SQLException {
-        List<Path> jars = new ArrayList<>(BuildOutputs.files("helidon/target/jpa-libraries"));
-        jars.add(writeJarForHelidon());
+        List<Path> jars = HelidonTasks.writeJars();
         H2Server database = H2Server.start("moments");
         try (RedisProcess redis = RedisProcess.started()) {
             Map<String, String> settings = Map.of(
                     "DATABASE_URL", database.url(),
                     "IDEMPOTENT_REDIS_ADDRESS", redis.address(),
-                    "IDEMPOTENT_HTTP_REPEATABLE_PROVIDERS", Tester.class.getName());
+                    "IDEMPOTENT_HTTP_REPEATABLE_PROVIDERS", ExactReplayIT.REPEATABLE_PROVIDERS);
             runProgram(
                     new HelidonServer("Helidon MP moments", Jdk.from(21), jars.toArray(Path[]::new)),
                     database.url(),
@@ -134,22 +144,6 @@ class DuplicateMomentsIT {
         } finally {
             database.process().close();
         }
-    }
-
-    private static Path writeJarForHelidon() throws IOException {
-        String unit = """
-                <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
-                  <persistence-unit name="tasks" transaction-type="JTA">
-                    <jta-data-source>enlisted</jta-data-source>
-                    <class>io.idempotent.it.scenarios.tasks.Task</class>
-                    <class>io.idempotent.it.scenarios.tasks.Note</class>
-                  </persistence-unit>
-                </persistence>""";
-        JavaArchive scenarios = TestArchives.read(BuildOutputs.program("scenarios/target/classes"));
-        JavaArchive jar = ShrinkWrap.create(JavaArchive.class)
-                .merge(scenarios, Filters.include(".*/tasks/[^/]*class|.*/beans.xml"))
-                .addAsManifestResource(new StringAsset(unit), "persistence.xml");
-        return TestArchives.write(jar, BuildOutputs.newDirectory("wars").resolve("tasks.jar"));
     }
 
     private static void runProgram(ServerProcess server, String url, Map<String, String> settings) throws SQLException {

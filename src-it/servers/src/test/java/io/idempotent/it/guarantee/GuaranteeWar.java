@@ -116,10 +116,10 @@ final class GuaranteeWar {
                 .withScenarios("callers/mappers/(" + mappers.classNames() + ").class");
     }
 
-    /** Adds the application of {@link DuplicateMoments}, without its {@code PrincipalResolver}. */
+    /** Adds the application of {@link DuplicateMoments}, without its resolver and its datasource bean. */
     GuaranteeWar withTasks() {
         text(CLASSES + "META-INF/persistence.xml", UNIT.formatted(datasource, dialect));
-        return withScenarios("tasks/(?!ejb/Logins).*|Scenarios.class");
+        return withScenarios("tasks/(?!ejb/(Logins|PoolBean)).*|Scenarios.class");
     }
 
     /** Adds the classes whose paths below the package of the scenarios match. */

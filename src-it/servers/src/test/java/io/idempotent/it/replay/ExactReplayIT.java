@@ -29,9 +29,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs the generated test of hidden fields in real servers, with {@code idempotent.defaults=1.2}. */
 @Tag("slow")
-class ExactReplayIT {
+public class ExactReplayIT {
     /** This list adds the providers that the scenarios register for every method, which hide nothing. */
-    static final String REPEATABLE_PROVIDERS = String.join(
+    public static final String REPEATABLE_PROVIDERS = String.join(
             ",",
             HiddenFieldCases.REPEATABLE_PROVIDERS,
             "io.idempotent.it.scenarios.Tester",

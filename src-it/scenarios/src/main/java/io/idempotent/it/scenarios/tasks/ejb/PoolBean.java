@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.scenarios.tasks.ejb;
+
+import jakarta.enterprise.inject.Produces;
+import jakarta.enterprise.context.ApplicationScoped;
+import javax.sql.DataSource;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+
+/** Offers the datasource as a bean, whose client proxy hides the server's pool from the library. */
+@ApplicationScoped
+public class PoolBean {
+    @Produces
+    @ApplicationScoped
+    @SuppressWarnings("BanJNDI") // The JNDI name is a constant.
+    DataSource lookUp() throws NamingException {
+        return InitialContext.doLookup("java:app/jdbc/shop");
+    }
+}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.guarantee;
+
+import java.nio.file.Path;
+import org.jboss.shrinkwrap.api.Filters;
+import java.util.ArrayList;
+import io.idempotent.it.server.BuildOutputs;
+import java.io.File;
+import java.io.IOException;
+import org.jboss.shrinkwrap.api.spec.JavaArchive;
+import io.idempotent.testing.Jdk;
+import java.util.List;
+import io.idempotent.testing.Release;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import java.nio.charset.StandardCharsets;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import io.idempotent.testing.archive.TestArchives;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Adds JPA and the application of {@link DuplicateMoments} to the Helidon program, as the manual says. */
+final class HelidonTasks {
+    private static final String JPA_LIBRARIES = "helidon/target/jpa-libraries";
+
+    private HelidonTasks() {}
+
+    static List<Path> writeJars() throws IOException {
+        List<Path> jars = new ArrayList<>(BuildOutputs.files(JPA_LIBRARIES));
+        jars.add(writeApplication());
+        return jars;
+    }
+
+    private static Path writeApplication() throws IOException {
+        String unit = """
+                <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+                  <persistence-unit name="tasks" transaction-type="JTA">
+                    <jta-data-source>enlisted</jta-data-source>
+                    <class>io.idempotent.it.scenarios.tasks.Task</class>
+                    <class>io.idempotent.it.scenarios.tasks.Note</class>
+                  </persistence-unit>
+                </persistence>""";
+        JavaArchive scenarios = TestArchives.read(BuildOutputs.program("scenarios/target/classes"));
+        JavaArchive jar = ShrinkWrap.create(JavaArchive.class)
+                .merge(scenarios, Filters.include(".*/tasks/[^/]*class|.*/beans.xml"))
+                .merge(TestArchives.read(compileSnippet()))
+                .addAsManifestResource(new StringAsset(unit), "persistence.xml");
+        return TestArchives.write(jar, BuildOutputs.newDirectory("wars").resolve("tasks.jar"));
+    }
+
+    /** Helidon's classes need a newer compiler than the build has. */
+    private static Path compileSnippet() throws IOException {
+        Path classes = BuildOutputs.newDirectory("compiled");
+        Path source = Release.project().resolve("docs/snippets/HelidonJpaPool.java");
+        String classPath = BuildOutputs.program(JPA_LIBRARIES) + "/*" + File.pathSeparator + BuildOutputs.program("helidon/target/libraries") + "/*";
+        String compiler = Jdk.from(21).orElseThrow().program("javac");
+        Process javac = new ProcessBuilder(compiler, "--release", "21", "-proc:none", "-cp", classPath, "-d", classes.toString(), source.toString())
+                .redirectErrorStream(true)
+                .start();
+        String messages = new String(javac.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(javac.onExit().join().exitValue()).as(messages).isZero();
+        return classes;
+    }
+}
