@@ -95,7 +95,7 @@ public final class OperationBuilder<T> {
      * @return a builder with this option
      */
     public OperationBuilder<T> replayOn(Class<? extends Exception> rejection) {
-        return adding("replayOn", rejection);
+        return withAdded("replayOn", rejection);
     }
 
     /**
@@ -107,7 +107,7 @@ public final class OperationBuilder<T> {
      * @return a builder with this option
      */
     public OperationBuilder<T> rollbackOn(Class<? extends Throwable> failure) {
-        return adding("rollbackOn", failure);
+        return withAdded("rollbackOn", failure);
     }
 
     /**
@@ -119,10 +119,10 @@ public final class OperationBuilder<T> {
      * @return a builder with this option
      */
     public OperationBuilder<T> dontRollbackOn(Class<? extends Throwable> failure) {
-        return adding("dontRollbackOn", failure);
+        return withAdded("dontRollbackOn", failure);
     }
 
-    private OperationBuilder<T> adding(String member, Class<?> type) {
+    private OperationBuilder<T> withAdded(String member, Class<?> type) {
         Class<?>[] known = (Class<?>[]) members.getOrDefault(member, new Class<?>[0]);
         Class<?>[] more = Arrays.copyOf(known, known.length + 1);
         more[known.length] = type;

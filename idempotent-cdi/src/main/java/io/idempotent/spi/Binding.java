@@ -34,8 +34,8 @@ public record Binding(Idempotent annotation, Optional<Class<?>> boundClass) {
     public static Optional<Binding> find(Method method, Class<?> beanClass) {
         return on(method)
                 .map(annotation -> new Binding(annotation, Optional.empty()))
-                .or(() -> inHierarchy(beanClass))
-                .or(() -> onClass(method.getDeclaringClass()));
+                .or(() -> findInHierarchy(beanClass))
+                .or(() -> findOnClass(method.getDeclaringClass()));
     }
 
     /**
@@ -72,15 +72,15 @@ public record Binding(Idempotent annotation, Optional<Class<?>> boundClass) {
                 .filter(name -> !name.isEmpty());
     }
 
-    private static Optional<Binding> inHierarchy(Class<?> beanClass) {
+    private static Optional<Binding> findInHierarchy(Class<?> beanClass) {
         Optional<Binding> found = Optional.empty();
         for (Class<?> type = beanClass; type != null && found.isEmpty(); type = type.getSuperclass()) {
-            found = onClass(type);
+            found = findOnClass(type);
         }
         return found;
     }
 
-    private static Optional<Binding> onClass(Class<?> type) {
+    private static Optional<Binding> findOnClass(Class<?> type) {
         return on(type).map(annotation -> new Binding(annotation, Optional.of(type)));
     }
 
@@ -91,15 +91,15 @@ public record Binding(Idempotent annotation, Optional<Class<?>> boundClass) {
      * @return the annotation on the element, declared directly or through another annotation; empty if there is none
      */
     public static Optional<Idempotent> on(AnnotatedElement element) {
-        return on(element, new HashSet<>());
+        return findOn(element, new HashSet<>());
     }
 
-    private static Optional<Idempotent> on(AnnotatedElement element, Set<Class<?>> seen) {
+    private static Optional<Idempotent> findOn(AnnotatedElement element, Set<Class<?>> seen) {
         Optional<Idempotent> found = Optional.ofNullable(element.getDeclaredAnnotation(Idempotent.class));
         for (Annotation annotation : element.getDeclaredAnnotations()) {
             Class<? extends Annotation> type = annotation.annotationType();
             if (found.isEmpty() && !type.getName().startsWith("java.lang.") && seen.add(type)) {
-                found = on(type, seen);
+                found = findOn(type, seen);
             }
         }
         return found;

@@ -46,7 +46,7 @@ final class ArgumentKeyFilter implements ContainerRequestFilter {
     private record Beans(
             Optional<KeyedOperation> ofResults, Optional<KeyedOperation> operation, CurrentRequest present) {}
 
-    private Beans beans() {
+    private Beans lookUpBeans() {
         Beans known = beans;
         if (known == null) {
             Resource resource = pipeline.resource();
@@ -63,14 +63,14 @@ final class ArgumentKeyFilter implements ContainerRequestFilter {
 
     @Override
     public void filter(ContainerRequestContext request) {
-        Beans known = beans();
+        Beans known = lookUpBeans();
         known.ofResults()
                 .or(known::operation)
                 .ifPresent(operation -> operation.offer(pipeline.open(
-                        request, operation, STATUSES, false, pending -> begun(pending, known), () -> {})));
+                        request, operation, STATUSES, false, pending -> trackAttempt(pending, known), () -> {})));
     }
 
-    private void begun(PendingAnswer pending, Beans known) {
+    private void trackAttempt(PendingAnswer pending, Beans known) {
         if (known.operation().isPresent()) {
             known.present().begins();
         }

@@ -44,7 +44,7 @@ public class IdempotencyExceptionMapper implements ExceptionMapper<IdempotencyEx
         if (exception.refusal().status() == Response.Status.INTERNAL_SERVER_ERROR.getStatusCode()) {
             LOG.log(System.Logger.Level.ERROR, cause(exception));
         }
-        return acknowledged(exception).orElseGet(() -> Rejections.of(exception, problemBase()));
+        return acknowledgeIfInDoubt(exception).orElseGet(() -> Rejections.of(exception, problemBase()));
     }
 
     /**
@@ -74,7 +74,7 @@ public class IdempotencyExceptionMapper implements ExceptionMapper<IdempotencyEx
      * Returns empty if another operation, called by this request's idempotent method, threw the exception: the request
      * has then failed, and must not be acknowledged.
      */
-    private static Optional<Response> acknowledged(IdempotencyException exception) {
+    private static Optional<Response> acknowledgeIfInDoubt(IdempotencyException exception) {
         if (!(exception instanceof InDoubtException inDoubt)) {
             return Optional.empty();
         }

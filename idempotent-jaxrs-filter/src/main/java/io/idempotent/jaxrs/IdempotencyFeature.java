@@ -66,7 +66,7 @@ public class IdempotencyFeature implements DynamicFeature {
             TransactionMappers.checkReplaced(context, application);
         }
         Resource resource = Resource.of(info.getResourceMethod(), Resteasy.resourceClass(info.getResourceClass()));
-        visibleBridge().ifPresent(bridge -> {
+        findVisibleBridge().ifPresent(bridge -> {
             CallerFilter.register(bridge, context);
             RollbackFilters.register(resource, bridge, context);
             if (!hasCheckedJson.getAndSet(true)) {
@@ -78,26 +78,26 @@ public class IdempotencyFeature implements DynamicFeature {
         ComparisonCheck check =
                 new ComparisonCheck(resource, (message, text) -> bridge().warn(message, resource.method(), text));
         if (Binding.inRequest(resource.method(), resource.type()).isPresent()) {
-            withRequestKey(resource, check, context);
+            configureRequestKey(resource, check, context);
         } else {
             check.warnIfAnnotated();
             if (Binding.find(resource.method(), resource.type()).isPresent()) {
                 new SharedResponseCheck(resource, bridge()).atDeployment();
-                context.register(new ArgumentKeyFilter(registeredPipeline(resource, context)));
+                context.register(new ArgumentKeyFilter(registerPipeline(resource, context)));
             }
         }
     }
 
-    private void withRequestKey(Resource resource, ComparisonCheck check, FeatureContext context) {
+    private void configureRequestKey(Resource resource, ComparisonCheck check, FeatureContext context) {
         Bridge bridge = bridge();
         ComparisonRules rules = ComparisonRules.of(resource);
         bridge.whenConfigured(() -> check.withRequestKey(
                 rules, KeySource.of(resource, bridge.settings()).header()));
         context.register(new RequestBody.Multipart(resource, bridge::settings));
-        context.register(new IdempotentRequestFilter(registeredPipeline(resource, context), rules, check));
+        context.register(new IdempotentRequestFilter(registerPipeline(resource, context), rules, check));
     }
 
-    private ResponsePipeline registeredPipeline(Resource resource, FeatureContext context) {
+    private ResponsePipeline registerPipeline(Resource resource, FeatureContext context) {
         // Some runtimes create a feature for each resource method, but a provider is analyzed and reported only once.
         Classifier shared = bridge().shared(Classifier.class, () -> new Classifier(bridge()));
         ResponsePipeline pipeline = new ResponsePipeline(
@@ -114,7 +114,7 @@ public class IdempotencyFeature implements DynamicFeature {
      * Returns empty for a module that has no CDI, and only sees the library because both are in one EAR. Such a module
      * makes no idempotent calls, so it needs no filters.
      */
-    private static Optional<Bridge> visibleBridge() {
+    private static Optional<Bridge> findVisibleBridge() {
         Instance<Bridge> bridge;
         try {
             bridge = CDI.current().select(Bridge.class);

@@ -59,7 +59,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
             KeySource source,
             boolean readsUncomparedHeader) {}
 
-    private Setup setup() {
+    private Setup getOrCreateSetup() {
         Setup known = setup;
         if (known == null) {
             CDI<Object> beans = CDI.current();
@@ -83,7 +83,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
     }
 
     private void decide(ContainerRequestContext request) throws IOException {
-        Setup known = setup();
+        Setup known = getOrCreateSetup();
         if (known.operation().isEmpty()) {
             return;
         }
@@ -112,7 +112,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
             ContainerRequestContext request, KeyedOperation operation, RequestReader.BufferedRequest read, Setup known)
             throws IOException {
         SpooledBody body = read.body();
-        ResponseStatus statuses = statuses(operation, read);
+        ResponseStatus statuses = chooseStatuses(operation, read);
         boolean begun = false;
         try {
             Exchange exchange = pipeline.open(
@@ -137,12 +137,12 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
         }
     }
 
-    private ResponseStatus statuses(KeyedOperation operation, RequestReader.BufferedRequest read) {
+    private ResponseStatus chooseStatuses(KeyedOperation operation, RequestReader.BufferedRequest read) {
         if (operation.type() == KeyType.TOKEN) {
             return ResponseStatus.OF_TOKEN;
         }
         boolean isAnonymous = read.request().principal().isEmpty();
-        return isAnonymous && setup().readsUncomparedHeader()
+        return isAnonymous && getOrCreateSetup().readsUncomparedHeader()
                 ? ResponseStatus.OF_UNVERIFIED_REQUEST
                 : ResponseStatus.OF_COMPARED_REQUEST;
     }

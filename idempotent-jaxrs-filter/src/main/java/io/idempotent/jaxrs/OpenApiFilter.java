@@ -141,11 +141,11 @@ public class OpenApiFilter implements OASFilter {
     private static boolean hasHeader(OpenAPI document, @Nullable List<Parameter> parameters, String header) {
         return parameters != null
                 && parameters.stream()
-                        .map(parameter -> resolved(document, parameter))
+                        .map(parameter -> resolveReference(document, parameter))
                         .anyMatch(parameter -> header.equalsIgnoreCase(parameter.getName()));
     }
 
-    private static Parameter resolved(OpenAPI document, Parameter parameter) {
+    private static Parameter resolveReference(OpenAPI document, Parameter parameter) {
         String reference = parameter.getRef();
         if (reference == null) {
             return parameter;

@@ -52,12 +52,12 @@ public class OutgoingKeyFilter implements ClientRequestFilter {
             check.keyMissing(request);
         } else {
             check.keySent(request);
-            request.getHeaders().putSingle(header, header.equalsIgnoreCase(KeyHeader.NAME) ? quoted(key) : key);
+            request.getHeaders().putSingle(header, header.equalsIgnoreCase(KeyHeader.NAME) ? quote(key) : key);
         }
     }
 
     /** Quotes and escapes the key as a string of RFC 9651. */
-    private static String quoted(String key) {
+    private static String quote(String key) {
         return '"' + key.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 }

@@ -104,8 +104,9 @@ public class RecordsResource {
         return switch (below(path)) {
             case "" -> respond(() -> list(state == null ? "in-doubt" : state, most));
             case "jobs" ->
-                respond(() -> RecordsJson.ofJobs(bean(IdempotencyRecords.class).jobs(count(most))));
-            case "activity" -> respond(() -> RecordsJson.of(bean(Monitoring.class), CLOCK.instant()));
+                respond(() ->
+                        RecordsJson.ofJobs(lookUpBean(IdempotencyRecords.class).jobs(count(most))));
+            case "activity" -> respond(() -> RecordsJson.of(lookUpBean(Monitoring.class), CLOCK.instant()));
             default -> throw new NotFoundException();
         };
     }
@@ -117,7 +118,7 @@ public class RecordsResource {
 
     private static JsonObject list(String state, @Nullable String most) {
         int count = count(most);
-        IdempotencyRecords records = bean(IdempotencyRecords.class);
+        IdempotencyRecords records = lookUpBean(IdempotencyRecords.class);
         return switch (count == 0 ? "" : state) {
             case "in-doubt" -> RecordsJson.of(records.inDoubt(count));
             case "running" -> RecordsJson.of(records.running(count));
@@ -161,13 +162,13 @@ public class RecordsResource {
             return problem(415, "Send application/json.");
         }
         if (isSearch) {
-            return respond(() -> found(read(body)));
+            return respond(() -> findRecords(read(body)));
         }
         if (steps[1].equals(CHILD_KEY)) {
-            return respond(() -> childKey(steps[0], read(body)));
+            return respond(() -> findChildKey(steps[0], read(body)));
         }
         try {
-            return respond(() -> decided(steps[0], steps[1], read(body), operator));
+            return respond(() -> applyDecision(steps[0], steps[1], read(body), operator));
         } catch (IdempotencyException unavailable) {
             // If the store fails during an erasure, some data may already be erased. Send the exception's own message,
             // because the standard text of a 503 would claim that nothing happened.
@@ -178,9 +179,9 @@ public class RecordsResource {
         }
     }
 
-    private static JsonObject childKey(String id, JsonObject request) {
-        String childKey = bean(IdempotencyRecords.class)
-                .childKey(id, needed(request, "name"))
+    private static JsonObject findChildKey(String id, JsonObject request) {
+        String childKey = lookUpBean(IdempotencyRecords.class)
+                .childKey(id, requireText(request, "name"))
                 .orElseThrow(() -> new IllegalStateException("The record has changed; read it again."));
         return ProblemDocument.JSON
                 .createObjectBuilder()
@@ -188,13 +189,13 @@ public class RecordsResource {
                 .build();
     }
 
-    private static JsonObject found(JsonObject request) {
+    private static JsonObject findRecords(JsonObject request) {
         JsonValue key = request.getOrDefault("key", JsonValue.EMPTY_JSON_ARRAY);
         if (key.getValueType() != JsonValue.ValueType.ARRAY) {
             throw new IllegalArgumentException("The request needs the key as an array of its parts.");
         }
-        String operation = needed(request, "operation");
-        IdempotencyRecords records = bean(IdempotencyRecords.class);
+        String operation = requireText(request, "operation");
+        IdempotencyRecords records = lookUpBean(IdempotencyRecords.class);
         // If the operator names no caller, also search under the empty caller name. An API without authentication
         // stores its header keys under that name.
         List<Optional<String>> callers = text(request, "caller")
@@ -212,9 +213,9 @@ public class RecordsResource {
         return RecordsJson.of(found);
     }
 
-    private static JsonObject decided(String id, String decision, JsonObject request, String who) {
-        String why = needed(request, "why");
-        IdempotencyRecords records = bean(IdempotencyRecords.class);
+    private static JsonObject applyDecision(String id, String decision, JsonObject request, String who) {
+        String why = requireText(request, "why");
+        IdempotencyRecords records = lookUpBean(IdempotencyRecords.class);
         boolean changed = switch (decision) {
             case "free" -> records.free(id, who, why);
             case "happened" -> {
@@ -246,7 +247,7 @@ public class RecordsResource {
         }
     }
 
-    private static String needed(JsonObject request, String name) {
+    private static String requireText(JsonObject request, String name) {
         return text(request, name)
                 .orElseThrow(() -> new IllegalArgumentException("The request needs a string '" + name + "'."));
     }
@@ -282,7 +283,7 @@ public class RecordsResource {
                 .build();
     }
 
-    private static <T> T bean(Class<T> type) {
+    private static <T> T lookUpBean(Class<T> type) {
         return CDI.current().select(type).get();
     }
 

@@ -168,10 +168,10 @@ public class Discovery implements Extension {
                 Set.copyOf(beans), Set.copyOf(intercepted), Set.copyOf(discovered), Set.copyOf(interceptors));
         components
                 .beansOf(IdempotencyRuntime.class)
-                .forEach(bean -> ((IdempotencyRuntime) instance(bean, container)).deployed(components));
+                .forEach(bean -> ((IdempotencyRuntime) getOrCreateInstance(bean, container)).deployed(components));
     }
 
-    private static <T> T instance(Bean<T> bean, BeanManager container) {
+    private static <T> T getOrCreateInstance(Bean<T> bean, BeanManager container) {
         return container.getContext(bean.getScope()).get(bean, container.createCreationalContext(bean));
     }
 }

@@ -185,7 +185,7 @@ public class HttpBridge implements Bridge {
 
     @Override
     public boolean allowsAnonymous(String operation) {
-        return named(operation)
+        return findOperation(operation)
                 .filter(known -> known.definition().anonymous() == AnonymousAccess.ALLOW)
                 .isPresent();
     }
@@ -222,10 +222,10 @@ public class HttpBridge implements Bridge {
 
     @Override
     public void warn(Message message, Method method, String text) {
-        whenConfigured(() -> findings().warn(new Problem(message, Problem.place(method), text)));
+        whenConfigured(() -> getOrCreateFindings().warn(new Problem(message, Problem.place(method), text)));
     }
 
-    private Findings findings() {
+    private Findings getOrCreateFindings() {
         Findings known = findings;
         if (known == null) {
             known = new Findings(allSettings());
@@ -243,12 +243,12 @@ public class HttpBridge implements Bridge {
 
     @Override
     public void warnEveryMinute(Message message, String operation, String text) {
-        named(operation).orElseThrow().warnings().everyMinute(message, text);
+        findOperation(operation).orElseThrow().warnings().everyMinute(message, text);
     }
 
     @Override
     public String sender(String operation, Optional<Principal> authenticated) {
-        return callers().sender(named(operation), authenticated);
+        return callers().sender(findOperation(operation), authenticated);
     }
 
     @Override
@@ -264,7 +264,7 @@ public class HttpBridge implements Bridge {
 
     @Override
     public boolean isNameless(String operation, Principal authenticated) {
-        return callers().isNameless(named(operation), authenticated);
+        return callers().isNameless(findOperation(operation), authenticated);
     }
 
     @Override
@@ -278,7 +278,7 @@ public class HttpBridge implements Bridge {
 
     @Override
     public Bytes secret(String name) {
-        return started().secrets().secret(name);
+        return ensureStarted().secrets().secret(name);
     }
 
     @Override
@@ -286,19 +286,19 @@ public class HttpBridge implements Bridge {
         return library.get().application().idempotentClasses();
     }
 
-    private Optional<Operation> named(String operation) {
-        return started().operations().named(operation);
+    private Optional<Operation> findOperation(String operation) {
+        return ensureStarted().operations().named(operation);
     }
 
     private CallerNames callers() {
-        return started().callFactory().callers();
+        return ensureStarted().callFactory().callers();
     }
 
     private Settings allSettings() {
         return library.get().settings();
     }
 
-    private Bootstrap started() {
+    private Bootstrap ensureStarted() {
         return library.get().started();
     }
 }

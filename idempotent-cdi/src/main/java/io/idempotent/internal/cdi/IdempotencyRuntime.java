@@ -57,7 +57,7 @@ public class IdempotencyRuntime {
     private final Optional<Instance<Object>> beans;
     private final Optional<BeanContainer> container;
     private final LazyBootstrap library =
-            new LazyBootstrap(this::application, this::entryPoints, this::beforeServerStops);
+            new LazyBootstrap(this::application, this::createEntryPoints, this::drainRequests);
     private volatile Optional<Components> components = Optional.empty();
     private volatile boolean awaitsServlets;
     private volatile boolean rejectsRequests;
@@ -191,7 +191,7 @@ public class IdempotencyRuntime {
         return DeployedStores.of(library.started().stores());
     }
 
-    private EntryPoints entryPoints() {
+    private EntryPoints createEntryPoints() {
         CdiLookup server = lookup();
         Optional<HttpBridge> bridge = server.bean(HttpBridge.class);
         Optional<RequestState> request = server.bean(RequestState.class);
@@ -233,7 +233,7 @@ public class IdempotencyRuntime {
      * waited for only later in the shutdown, because a job may keep running until the application's shutdown observers
      * stop it.
      */
-    private void beforeServerStops() {
+    private void drainRequests() {
         rejectsRequests = true;
         shutdown().ifPresent(GracefulShutdown::awaitBegunExceptJobs);
     }

@@ -33,15 +33,15 @@ final class InterceptorOrder {
     private InterceptorOrder() {}
 
     static List<Problem> problems(BeanContainer container) {
-        return problems(resolved(container));
+        return problems(resolveOrder(container));
     }
 
     /**
      * Returns the interceptors, in order, that the container would run around an idempotent and transactional method.
      */
-    private static List<Class<?>> resolved(BeanContainer container) {
+    private static List<Class<?>> resolveOrder(BeanContainer container) {
         Annotation idempotent = OutsideInterceptor.class.getAnnotation(Idempotent.class);
-        Optional<Annotation> transactional = transactional(container);
+        Optional<Annotation> transactional = findTransactional(container);
         try {
             return transactional.isPresent()
                     ? resolved(container, idempotent, transactional.get())
@@ -63,7 +63,7 @@ final class InterceptorOrder {
      * Returns an instance of {@code @Transactional}, taken from a method of {@link ContainerTransactions}. Returns
      * empty if the server has no transactions.
      */
-    private static Optional<Annotation> transactional(BeanContainer container) {
+    private static Optional<Annotation> findTransactional(BeanContainer container) {
         try {
             Method method = ContainerTransactions.class.getMethod("required", Callable.class);
             return Arrays.stream(method.getAnnotations())
@@ -92,10 +92,12 @@ final class InterceptorOrder {
                 && inside < resolved.indexOf(MethodInterceptor.class)
                 && (candidates.length == 0
                         || IntStream.of(candidates).anyMatch(index -> outside < index && index < inside));
-        return around ? List.of() : List.of(new Problem(Message.INTERCEPTOR_ORDER, PLACE, misplaced(resolved)));
+        return around
+                ? List.of()
+                : List.of(new Problem(Message.INTERCEPTOR_ORDER, PLACE, describeWrongOrder(resolved)));
     }
 
-    private static String misplaced(List<Class<?>> resolved) {
+    private static String describeWrongOrder(List<Class<?>> resolved) {
         return "the @Transactional interceptor must run between OutsideInterceptor and InsideInterceptor, but the order"
                 + " is "
                 + resolved.stream().map(Class::getSimpleName).toList()

@@ -138,13 +138,13 @@ final class InvocationState {
         }
         try {
             return CallingComponent.<@Nullable Object>joined(
-                    () -> toClaim.isPresent() ? claimed(toClaim.get(), invocation) : commitPoint(invocation));
+                    () -> toClaim.isPresent() ? claimAndProceed(toClaim.get(), invocation) : commitPoint(invocation));
         } finally {
             isInside.set(false);
         }
     }
 
-    private @Nullable Object claimed(Claim claim, InvocationContext invocation) throws Exception {
+    private @Nullable Object claimAndProceed(Claim claim, InvocationContext invocation) throws Exception {
         attempt = Optional.empty();
         return driver().call(claim.call(), Caller.WITHOUT_TRANSACTION, begun -> {
             attempt = begun;
@@ -155,7 +155,7 @@ final class InvocationState {
 
     private @Nullable Object commitPoint(InvocationContext invocation) throws Exception {
         if (keyless.isPresent() && keyless.get().mayRollBack()) {
-            return around(invocation, keyless.get()::inTransaction);
+            return proceedAround(invocation, keyless.get()::inTransaction);
         }
         attempt.ifPresent(found -> requireTransaction(found.call().operation()));
         attempt.ifPresent(ResponseAfterAttempt::register);
@@ -164,14 +164,14 @@ final class InvocationState {
             return invocation.proceed();
         }
         Operation operation = begun.call().operation();
-        return around(invocation, rest -> driver().inTransaction(begun, driver().withRollback(operation, rest)));
+        return proceedAround(invocation, rest -> driver().inTransaction(begun, driver().withRollback(operation, rest)));
     }
 
     /**
      * Passes the remaining interceptors and the method to the given function. That function handles only
      * {@code CompletionStage}, so a {@code Uni} that the method returns is converted.
      */
-    private static @Nullable Object around(InvocationContext invocation, Mutiny.Around driven) throws Exception {
+    private static @Nullable Object proceedAround(InvocationContext invocation, Mutiny.Around driven) throws Exception {
         return Mutiny.returnsUni(invocation.getMethod())
                 ? Unis.around(driven, invocation::proceed)
                 : driven.apply(invocation::proceed);
@@ -207,7 +207,7 @@ final class InvocationState {
         try {
             Attempt begun = attempt.get();
             TenantCheck tenantCheck = services.get().tenantCheck();
-            return around(
+            return proceedAround(
                     invocation, method -> tenantCheck.around(begun.call(), () -> driver().atMethod(begun, method)));
         } finally {
             atMethod = null;

@@ -103,7 +103,7 @@ public class OutsideInterceptor implements Serializable {
         Operation operation = library.operations().of(method, beanClass);
         try {
             return library.boundaries()
-                    .<@Nullable Object>separated(
+                    .<@Nullable Object>runSeparated(
                             operation.warnings(), operation.transaction(), () -> call(library, operation, invocation));
         } catch (IdempotencyException rejection) {
             if (Mutiny.returnsUni(method)) {
@@ -147,7 +147,7 @@ public class OutsideInterceptor implements Serializable {
                             library.callFactory().tenantCheck().current());
             return withoutKey(drivers.http(), operation, invocation, false);
         }
-        Optional<RequestAttempt> request = RequestState.joined(state, operation, invocation.getMethod());
+        Optional<RequestAttempt> request = RequestState.joinAttempt(state, operation, invocation.getMethod());
         if (request.isEmpty()) {
             return RequestState.isKeyOptional(operation, invocation.getMethod())
                     ? withoutKey(drivers.http(), operation, invocation, true)
@@ -217,7 +217,7 @@ public class OutsideInterceptor implements Serializable {
         Drivers drivers = library.drivers();
         CallFactory callFactory = library.callFactory();
         Optional<RequestState.Offer> offer = library.operations().isOffered(invocation.getMethod())
-                ? RequestState.offered(state, invocation.getMethod())
+                ? RequestState.takeOffer(state, invocation.getMethod())
                 : Optional.empty();
         boolean storesResponses = operation.outcomes().responseFormat().isPresent();
         // If this call serves an HTTP request and stores its response, the attempt lasts until the response is known.

@@ -68,7 +68,7 @@ public class RequestState implements Handover {
      *
      * @param state a client proxy, whose request scope may be inactive
      */
-    static Optional<Offer> offered(RequestState state, Method called) {
+    static Optional<Offer> takeOffer(RequestState state, Method called) {
         try {
             return state.take(called);
         } catch (ContextNotActiveException noRequest) {
@@ -103,11 +103,11 @@ public class RequestState implements Handover {
      *
      * @param state a client proxy, whose request scope may be inactive
      */
-    static Optional<RequestAttempt> joined(RequestState state, Operation operation, Method called) {
+    static Optional<RequestAttempt> joinAttempt(RequestState state, Operation operation, Method called) {
         try {
             return state.join(operation, called);
         } catch (ContextNotActiveException noRequest) {
-            return withoutRequest(operation, called);
+            return requireNoKey(operation, called);
         }
     }
 
@@ -115,7 +115,7 @@ public class RequestState implements Handover {
         return isServedBy(called)
                         && (requestAttempt.isEmpty() || requestAttempt.get().join())
                 ? requestAttempt
-                : withoutRequest(operation, called);
+                : requireNoKey(operation, called);
     }
 
     /**
@@ -157,7 +157,7 @@ public class RequestState implements Handover {
         return operation.definition().isOnMethod() || new BeanMethod(called, called.getDeclaringClass()).needsKey();
     }
 
-    private static Optional<RequestAttempt> withoutRequest(Operation operation, Method called) {
+    private static Optional<RequestAttempt> requireNoKey(Operation operation, Method called) {
         if (takesKey(operation, called)) {
             throw IdempotencyException.of(
                     Refusal.INVALID_OPERATION,

@@ -54,7 +54,7 @@ public final class ServletStartup {
         }
     }
 
-    private static void withRuntime(Consumer<IdempotencyRuntime> report) {
+    private static void notifyRuntime(Consumer<IdempotencyRuntime> report) {
         Instance<IdempotencyRuntime> runtime;
         try {
             runtime = CDI.current().select(IdempotencyRuntime.class);
@@ -81,7 +81,7 @@ public final class ServletStartup {
 
         @Override
         public void contextInitialized(ServletContextEvent event) {
-            withRuntime(found -> {
+            notifyRuntime(found -> {
                 found.listenersInitialized();
                 runtime = found;
             });
@@ -112,7 +112,7 @@ public final class ServletStartup {
         @Override
         public void init(ServletConfig given) {
             config = given;
-            withRuntime(IdempotencyRuntime::servletsInitialized);
+            notifyRuntime(IdempotencyRuntime::servletsInitialized);
         }
 
         @Override

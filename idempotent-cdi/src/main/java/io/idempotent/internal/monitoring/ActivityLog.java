@@ -22,7 +22,7 @@ public final class ActivityLog {
     public static void started(List<String> stores, List<Monitoring.Deployed> operations) {
         LOG.log(
                 System.Logger.Level.INFO,
-                "Idempotent " + version() + " started with " + operations.size()
+                "Idempotent " + readVersion() + " started with " + operations.size()
                         + (operations.size() == 1 ? " operation" : " operations") + ". Stores: "
                         + String.join("; ", stores));
         for (Monitoring.Deployed each : operations) {
@@ -47,7 +47,7 @@ public final class ActivityLog {
      * Reads the library's version from a resource. The manifest cannot be used, because an uber-jar has the
      * application's manifest.
      */
-    private static String version() {
+    private static String readVersion() {
         try (InputStream file = ActivityLog.class.getResourceAsStream("version.txt")) {
             return file == null ? UNKNOWN_VERSION : new String(file.readAllBytes(), StandardCharsets.UTF_8).strip();
         } catch (IOException unreadable) {

@@ -243,7 +243,7 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
 
     private synchronized Optional<Timer> addTimer(Tags tags) {
         refresh();
-        return timers.computeIfAbsent(tags, this::timer);
+        return timers.computeIfAbsent(tags, this::registerTimer);
     }
 
     /**
@@ -251,7 +251,7 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
      * timer with the same metric name, because both timers would count each call. Release 1.0.0 had no such timer, so
      * applications that were written for it may have their own.
      */
-    private Optional<Timer> timer(Tags tags) {
+    private Optional<Timer> registerTimer(Tags tags) {
         try {
             if (registry.getMeters().stream().map(Meter::getId).anyMatch(MicrometerMetrics::isApplicationsTimer)) {
                 return Optional.empty();

@@ -54,7 +54,7 @@ public final class Telemetry implements Consumer<IdempotencyEvent> {
 
     private Telemetry(OpenTelemetry server, Clock clock) {
         this.meter = server.getMeter(LIBRARY);
-        this.durations = withBoundaries(meter.histogramBuilder(Metrics.DURATION)
+        this.durations = adviseBoundaries(meter.histogramBuilder(Metrics.DURATION)
                         .setDescription(Metrics.DURATION_DESCRIPTION)
                         .setUnit(Metrics.SECONDS))
                 .build();
@@ -71,7 +71,7 @@ public final class Telemetry implements Consumer<IdempotencyEvent> {
      * Sets the histogram's bucket boundaries if the API supports that. The API of MicroProfile Telemetry 1.1 lacks the
      * method.
      */
-    private static DoubleHistogramBuilder withBoundaries(DoubleHistogramBuilder histogram) {
+    private static DoubleHistogramBuilder adviseBoundaries(DoubleHistogramBuilder histogram) {
         try {
             return histogram.setExplicitBucketBoundariesAdvice(Metrics.BOUNDARIES);
         } catch (NoSuchMethodError older) {
@@ -124,11 +124,11 @@ public final class Telemetry implements Consumer<IdempotencyEvent> {
         Attributes attributes = Attributes.of(OPERATION, event.operation(), OUTCOME, Metrics.word(event.outcome()));
         durations.record(Metrics.seconds(event.duration()), attributes);
         if (NodeMonitoring.isCall(event)) {
-            trace(event, attributes);
+            recordSpan(event, attributes);
         }
     }
 
-    private void trace(IdempotencyEvent event, Attributes attributes) {
+    private void recordSpan(IdempotencyEvent event, Attributes attributes) {
         Instant end = clock.instant();
         SpanBuilder span = tracer.spanBuilder(event.operation())
                 .setAllAttributes(attributes)

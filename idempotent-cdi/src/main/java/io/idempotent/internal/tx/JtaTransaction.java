@@ -89,20 +89,20 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
             registry.setRollbackOnly();
         } catch (IllegalStateException ended) {
             // A timeout has just rolled the transaction back, so there is no need to mark it for rollback.
-            endedMeanwhile(ended);
+            logEndedMeanwhile(ended);
         }
     }
 
-    private static void endedMeanwhile(RuntimeException rejection) {
+    private static void logEndedMeanwhile(RuntimeException rejection) {
         System.getLogger("io.idempotent")
-                .log(Level.DEBUG, "A transaction ended while it was being joined", redacted(rejection));
+                .log(Level.DEBUG, "A transaction ended while it was being joined", redact(rejection));
     }
 
     /**
      * Returns a substitute exception with only the class name and stack trace of the failure. A transaction manager
      * attaches database errors, whose messages can quote a key.
      */
-    private static Exception redacted(RuntimeException failure) {
+    private static Exception redact(RuntimeException failure) {
         Exception standIn = new Exception(failure.getClass().getName());
         standIn.setStackTrace(failure.getStackTrace());
         return standIn;
@@ -125,7 +125,7 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
         } catch (RuntimeException rejected) {
             // The JTA synchronization could not be registered, because the transaction has just ended or can only roll
             // back. No callback will come, so report the transaction's end to the receiver here.
-            endedMeanwhile(rejected);
+            logEndedMeanwhile(rejected);
             once.accept(isPresent() && !isActive() ? End.ROLLED_BACK : End.UNKNOWN);
         }
     }
@@ -143,7 +143,7 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
                             Message.OUTCOME_NOT_RECORDED,
                             "transaction",
                             "a completion callback failed; please report this"),
-                    redacted(defect));
+                    redact(defect));
         }
     }
 
@@ -182,7 +182,7 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
             return isPresent() ? Optional.ofNullable(registry.getResource(name)) : Optional.empty();
         } catch (IllegalStateException ended) {
             // The transaction has rolled back and dropped its resources, although the thread is still in it.
-            endedMeanwhile(ended);
+            logEndedMeanwhile(ended);
             return Optional.empty();
         }
     }

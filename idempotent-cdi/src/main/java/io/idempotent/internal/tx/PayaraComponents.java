@@ -110,7 +110,7 @@ final class PayaraComponents implements CallingComponent.Server {
     private boolean hasOrGetsTransaction(Object component) throws SystemException {
         Transaction own = ifOpen(api.transaction.get(component));
         Transaction present = ofThread();
-        Completion completion = present == null ? null : completionOf(present);
+        Completion completion = present == null ? null : getOrRegisterCompletion(present);
         api.transaction.set(component, own);
         if (Objects.equals(own, present)) {
             return true;
@@ -123,7 +123,7 @@ final class PayaraComponents implements CallingComponent.Server {
         return true;
     }
 
-    private @Nullable Completion completionOf(Transaction transaction) throws SystemException {
+    private @Nullable Completion getOrRegisterCompletion(Transaction transaction) throws SystemException {
         if (!completions.containsKey(transaction) && transaction.getStatus() == Status.STATUS_ACTIVE) {
             Completion completion = new Completion(transaction);
             try {

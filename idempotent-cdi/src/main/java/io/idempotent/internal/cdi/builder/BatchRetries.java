@@ -80,14 +80,14 @@ sealed interface BatchRetries {
             }
             failures.remember(failure);
             if (failures.isConflict(failure)) {
-                return pausesAfterConflict();
+                return tryPauseAfterConflict();
             }
             boolean isFirstFailure = !hasFailed;
             hasFailed = true;
             return isFirstFailure && failures.mayBeFailover(failed, failure);
         }
 
-        private boolean pausesAfterConflict() throws InterruptedException {
+        private boolean tryPauseAfterConflict() throws InterruptedException {
             if (System.nanoTime() - begin > CONFLICT_LIMIT.toNanos()) {
                 return false;
             }

@@ -105,10 +105,10 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
         public CallResult<@Nullable T> callWithStatus(Callable<? extends @Nullable T> work) throws Exception {
             AtomicBoolean ran = new AtomicBoolean();
             AtomicReference<@Nullable Exception> skipped = new AtomicReference<>();
-            T value = (T) boundaries.<@Nullable Object>separated(
+            T value = (T) boundaries.<@Nullable Object>runSeparated(
                     operation.warnings(),
                     operation.transaction(),
-                    () -> runOnce(identifiedBy(callFactory::call), skipped::set, () -> {
+                    () -> runOnce(createCall(callFactory::call), skipped::set, () -> {
                         ran.set(true);
                         return work.call();
                     }));
@@ -141,10 +141,10 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
         }
 
         Call asBatchItem() {
-            return identifiedBy(callFactory::batchItem);
+            return createCall(callFactory::batchItem);
         }
 
-        private Call identifiedBy(BiFunction<Operation, CallKey, Call> factory) {
+        private Call createCall(BiFunction<Operation, CallKey, Call> factory) {
             for (Object part : key) {
                 if (part instanceof KeyPart described && described.isContent()) {
                     ContentKeyCheck.checkRetention(operation.definition(), operation.warnings()::once);
@@ -180,22 +180,23 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
                 driver.withRollback(operation, () -> tenantCheck().around(call, task));
         TransactionBoundary boundary = operation.transaction();
         if (!driver.claimsInOwnTransaction(operation)) {
-            return driver.call(call, Caller.UNKNOWN, attempt -> within(boundary, () -> inside(attempt, work)), skipped);
+            return driver.call(
+                    call, Caller.UNKNOWN, attempt -> runWithin(boundary, () -> runInside(attempt, work)), skipped);
         }
         AtomicReference<@Nullable Attempt> claimed = new AtomicReference<>();
         CommitCheck check = driver.newCommitCheck();
         Invocation noted = attempt -> {
             attempt.ifPresent(claimed::set);
             attempt.ifPresent(begun -> begun.checkedBy(check));
-            return inside(attempt, work);
+            return runInside(attempt, work);
         };
         return driver.aroundOwnClaim(
                 check,
-                () -> within(boundary, () -> driver.call(call, Caller.WITHOUT_TRANSACTION, noted, skipped)),
+                () -> runWithin(boundary, () -> driver.call(call, Caller.WITHOUT_TRANSACTION, noted, skipped)),
                 () -> Optional.ofNullable(claimed.get()));
     }
 
-    private @Nullable Object inside(Optional<Attempt> attempt, Callable<@Nullable Object> work) throws Exception {
+    private @Nullable Object runInside(Optional<Attempt> attempt, Callable<@Nullable Object> work) throws Exception {
         return attempt.isPresent() ? drivers.sync().inside(attempt.get(), work) : work.call();
     }
 
@@ -208,11 +209,11 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
         requireNoResult("runBatch()");
         boolean joins = operation.transaction() != TransactionBoundary.REQUIRES_NEW;
         TransactionBoundary boundary = joins ? TransactionBoundary.REQUIRED : TransactionBoundary.REQUIRES_NEW;
-        return boundaries.separated(
+        return boundaries.runSeparated(
                 operation.warnings(),
                 boundary,
                 () -> new Batch<E>(drivers, tenantCheck(), operation, items, key, work)
-                        .runAll(batch -> within(boundary, batch), joins));
+                        .runAll(batch -> runWithin(boundary, batch), joins));
     }
 
     @Override
@@ -220,18 +221,18 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
             List<? extends E> items, Function<? super E, KeyedCall<T>> key, ItemAction<? super E> work)
             throws Exception {
         requireNoResult("runEach()");
-        return boundaries.separated(
+        return boundaries.runSeparated(
                 operation.warnings(),
                 TransactionBoundary.REQUIRED,
                 () -> new Batch<E>(drivers, tenantCheck(), operation, items, key, work)
-                        .runEach(batch -> within(TransactionBoundary.REQUIRED, batch)));
+                        .runEach(batch -> runWithin(TransactionBoundary.REQUIRED, batch)));
     }
 
     /**
      * Runs the work within a transaction boundary. An exception that {@code dontRollbackOn} lists is hidden from the
      * container and rethrown afterwards, so that the transaction commits.
      */
-    private @Nullable Object within(TransactionBoundary boundary, Callable<@Nullable Object> work) throws Exception {
+    private @Nullable Object runWithin(TransactionBoundary boundary, Callable<@Nullable Object> work) throws Exception {
         AtomicReference<Callable<@Nullable Object>> exit = new AtomicReference<>();
         Object result = boundaries.within(boundary, () -> {
             try {

@@ -17,20 +17,20 @@ import io.idempotent.internal.support.settings.Overrides;
 public record OperationBuilders(LazyBootstrap library) implements Idempotency {
     @Override
     public OperationBuilder<Void> operation(String name) {
-        return builder(name, Void.class);
+        return createBuilder(name, Void.class);
     }
 
     @Override
     public <T> OperationBuilder<T> operation(String name, Class<T> result) {
-        return builder(name, result);
+        return createBuilder(name, result);
     }
 
     @Override
     public <T> OperationBuilder<T> operation(String name, TypeLiteral<T> result) {
-        return builder(name, result.getType());
+        return createBuilder(name, result.getType());
     }
 
-    private <T> OperationBuilder<T> builder(String name, Type result) {
+    private <T> OperationBuilder<T> createBuilder(String name, Type result) {
         return new OperationBuilder<>(name, (members, boundary) -> {
             Bootstrap started = library.started(members.containsKey(Overrides.DATASOURCE));
             Operation operation = started.operations().of(members, result, boundary);

@@ -33,7 +33,7 @@ public final class BeanClassCheck {
     public List<Problem> problems(String className) {
         return idempotentMethods(className).stream()
                 .filter(method -> !isOnInterface(method.method()))
-                .flatMap(method -> problems(method).stream())
+                .flatMap(method -> checkMethod(method).stream())
                 .toList();
     }
 
@@ -52,8 +52,8 @@ public final class BeanClassCheck {
             }
             for (Method method : DeclaredTypes.methods(related)) {
                 if (!isOnInterface(method)) {
-                    overriding(method, beanClass)
-                            .ifPresent(other -> hidden(method, other, beanClass)
+                    findOverride(method, beanClass)
+                            .ifPresent(other -> checkOverride(method, other, beanClass)
                                     .ifPresent(lost ->
                                             (callsOverridden(other, beanClass) ? errors : warnings).accept(lost)));
                 } else if (!isRepeatedInBean(related, List.of(method), beanClass)) {
@@ -61,7 +61,7 @@ public final class BeanClassCheck {
                 }
             }
         }
-        problems.addAll(withoutRequests(beanClass.getName()));
+        problems.addAll(checkServesRequests(beanClass.getName()));
         return problems;
     }
 
@@ -74,7 +74,7 @@ public final class BeanClassCheck {
         return !InterceptionCheck.isRepository(type)
                 && !methods.isEmpty()
                 && methods.stream()
-                        .allMatch(method -> overriding(method, beanClass)
+                        .allMatch(method -> findOverride(method, beanClass)
                                 .flatMap(other -> Binding.find(other, beanClass))
                                 .isPresent());
     }
@@ -100,7 +100,7 @@ public final class BeanClassCheck {
      * Reports a class whose class-level {@code @Idempotent} takes its key from the HTTP request, but which has no
      * JAX-RS resource method. Such an annotation applies only to resource methods, so it would have no effect.
      */
-    private static List<Problem> withoutRequests(String className) {
+    private static List<Problem> checkServesRequests(String className) {
         List<BeanMethod> idempotent = idempotentMethods(className);
         return !idempotent.isEmpty()
                         && idempotent.stream()
@@ -136,7 +136,7 @@ public final class BeanClassCheck {
         return Binding.find(method, beanClass)
                         .filter(found -> isMeant(method, found))
                         .isPresent()
-                && overriding(method, beanClass).isEmpty();
+                && findOverride(method, beanClass).isEmpty();
     }
 
     public static Optional<Class<?>> load(String className) {
@@ -147,7 +147,7 @@ public final class BeanClassCheck {
         return method.getDeclaringClass().isInterface() && Binding.on(method).isPresent();
     }
 
-    private List<Problem> problems(BeanMethod method) {
+    private List<Problem> checkMethod(BeanMethod method) {
         Binding found = Binding.find(method.method(), method.beanClass()).orElseThrow();
         List<Problem> problems = new ArrayList<>();
         Definition definition = Definition.ofMethod(
@@ -190,7 +190,7 @@ public final class BeanClassCheck {
      * Reports an overriding method that has lost the {@code @Idempotent} annotation of the method that it overrides. If
      * the overriding method is idempotent, it is checked separately like any other method.
      */
-    private static Optional<Problem> hidden(Method method, Method overriding, Class<?> beanClass) {
+    private static Optional<Problem> checkOverride(Method method, Method overriding, Class<?> beanClass) {
         boolean lost = Binding.on(method).isPresent()
                 && Binding.find(overriding, beanClass).isEmpty();
         return lost
@@ -203,17 +203,17 @@ public final class BeanClassCheck {
                 : Optional.empty();
     }
 
-    private static Optional<Method> overriding(Method method, Class<?> beanClass) {
+    private static Optional<Method> findOverride(Method method, Class<?> beanClass) {
         if (Modifier.isPrivate(method.getModifiers()) || Modifier.isStatic(method.getModifiers())) {
             return Optional.empty();
         }
         return DeclaredTypes.superclasses(beanClass).stream()
                 .takeWhile(type -> type != method.getDeclaringClass())
-                .flatMap(type -> overriding(method, DeclaredTypes.methods(type), type).stream())
+                .flatMap(type -> findOverride(method, DeclaredTypes.methods(type), type).stream())
                 .findFirst();
     }
 
-    private static Optional<Method> overriding(Method method, List<Method> candidates, Class<?> type) {
+    private static Optional<Method> findOverride(Method method, List<Method> candidates, Class<?> type) {
         return candidates.stream()
                 .filter(other -> other.getName().equals(method.getName()))
                 .filter(other -> Arrays.equals(other.getParameterTypes(), method.getParameterTypes())

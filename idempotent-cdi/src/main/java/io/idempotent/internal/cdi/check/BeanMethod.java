@@ -90,7 +90,7 @@ public record BeanMethod(Method method, Class<?> beanClass) {
      * stereotype.
      */
     static Set<String> annotations(AnnotatedElement... elements) {
-        return present(elements)
+        return findAnnotations(elements)
                 .map(annotation -> annotation.annotationType().getName())
                 .collect(Collectors.toSet());
     }
@@ -99,7 +99,7 @@ public record BeanMethod(Method method, Class<?> beanClass) {
      * Returns the annotations of each element in turn. For each element, its direct annotations come first, followed by
      * their meta-annotations at any depth.
      */
-    private static Stream<Annotation> present(AnnotatedElement... elements) {
+    private static Stream<Annotation> findAnnotations(AnnotatedElement... elements) {
         return Arrays.stream(elements)
                 .flatMap(element ->
                         (element instanceof Class<?> type ? OF_CLASS.get(type) : withCarried(element)).stream());
@@ -112,7 +112,7 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     public List<Annotation> nearestAnnotations() {
         AnnotatedElement[] classes = DeclaredTypes.superclasses(beanClass).toArray(AnnotatedElement[]::new);
         Map<Class<?>, Annotation> nearest = new LinkedHashMap<>();
-        Stream.concat(present(method), present(classes))
+        Stream.concat(findAnnotations(method), findAnnotations(classes))
                 .forEach(annotation -> nearest.putIfAbsent(annotation.annotationType(), annotation));
         return List.copyOf(nearest.values());
     }
@@ -486,7 +486,7 @@ public record BeanMethod(Method method, Class<?> beanClass) {
      * has the annotation, directly or through a stereotype.
      */
     static Optional<String> value(String name, AnnotatedElement... elements) {
-        return present(elements)
+        return findAnnotations(elements)
                 .filter(annotation -> annotation.annotationType().getName().equals(name))
                 .map(annotation -> read(annotation, "value"))
                 .map(value -> value instanceof Object[] values ? Arrays.toString(values) : value.toString())

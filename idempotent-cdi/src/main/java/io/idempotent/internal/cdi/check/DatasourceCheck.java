@@ -16,7 +16,7 @@ import io.idempotent.internal.support.settings.Problem;
 public record DatasourceCheck(boolean hasTransactions, boolean isPerTenant) {
     /** Returns why the operation cannot use a datasource other than {@code idempotent.datasource}, if it cannot. */
     public List<Problem> problems(Definition definition, DatasourceName named, String place) {
-        return unsupported(definition, named)
+        return explainUnsupported(definition, named)
                 .map(reason -> new Problem(
                         Message.UNSUPPORTED_WITH_DATASOURCE, place, "names the " + named.place() + ", but " + reason))
                 .stream()
@@ -34,7 +34,7 @@ public record DatasourceCheck(boolean hasTransactions, boolean isPerTenant) {
                 .toList();
     }
 
-    private Optional<String> unsupported(Definition definition, DatasourceName named) {
+    private Optional<String> explainUnsupported(Definition definition, DatasourceName named) {
         if (!hasTransactions) {
             return Optional.of("this server has no Jakarta Transactions, which durable operations need; use a server"
                     + " that has them");

@@ -32,7 +32,8 @@ public final class DatasourceDeclarations {
             return Optional.of(new DeclaredDatasource(ofMethod.get(), false));
         }
         for (Class<?> type : DeclaredTypes.hierarchy(method.beanClass())) {
-            Optional<String> ofClass = override(Overrides.classPrefix(type)).or(() -> annotated(type, new HashSet<>()));
+            Optional<String> ofClass =
+                    readOverride(Overrides.classPrefix(type)).or(() -> findAnnotatedName(type, new HashSet<>()));
             if (ofClass.isPresent()) {
                 return Optional.of(new DeclaredDatasource(ofClass.get(), true));
             }
@@ -44,29 +45,31 @@ public final class DatasourceDeclarations {
         List<String> prefixes = Binding.find(method.method(), method.beanClass())
                 .map(binding -> Overrides.methodPrefixes(method.method(), binding))
                 .orElse(List.of());
-        return prefixes.stream().flatMap(prefix -> override(prefix).stream()).findFirst();
+        return prefixes.stream()
+                .flatMap(prefix -> readOverride(prefix).stream())
+                .findFirst();
     }
 
     private static Optional<String> annotationOfMethod(BeanMethod method) {
         Stream<Method> declarations = Stream.concat(Stream.of(method.method()), method.declarations());
         return declarations
-                .flatMap(declaration -> annotated(declaration, new HashSet<>()).stream())
+                .flatMap(declaration -> findAnnotatedName(declaration, new HashSet<>()).stream())
                 .findFirst();
     }
 
-    private static Optional<String> override(String prefix) {
+    private static Optional<String> readOverride(String prefix) {
         return SettingsReader.value(prefix + Overrides.DATASOURCE)
                 .map(String::strip)
                 .filter(name -> !name.isEmpty());
     }
 
     /** Returns the name from the element's own annotation, or else from one of its stereotypes. */
-    private static Optional<String> annotated(AnnotatedElement element, Set<Class<?>> seen) {
+    private static Optional<String> findAnnotatedName(AnnotatedElement element, Set<Class<?>> seen) {
         Optional<String> found = Optional.ofNullable(element.getDeclaredAnnotation(IdempotencyDatasource.class))
                 .map(IdempotencyDatasource::value);
         for (Annotation annotation : element.getDeclaredAnnotations()) {
             if (found.isEmpty() && seen.add(annotation.annotationType())) {
-                found = annotated(annotation.annotationType(), seen);
+                found = findAnnotatedName(annotation.annotationType(), seen);
             }
         }
         return found;

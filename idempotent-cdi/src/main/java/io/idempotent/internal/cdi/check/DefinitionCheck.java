@@ -107,16 +107,16 @@ public final class DefinitionCheck {
      * check, because it is not serialized like other results.
      */
     DefinitionCheck allButResult(Definition definition, Type result, Optional<String> notTransactional) {
-        name(definition);
-        period(definition);
-        skipping(definition, result);
-        rejections(definition);
-        durability(definition, notTransactional);
-        recovery(definition);
+        checkName(definition);
+        checkPeriod(definition);
+        checkSkipping(definition, result);
+        checkRejections(definition);
+        checkDurability(definition, notTransactional);
+        checkRecovery(definition);
         return this;
     }
 
-    private void name(Definition definition) {
+    private void checkName(Definition definition) {
         warnIf(
                 EXPRESSION.matcher(definition.name()).find(),
                 Message.EXPRESSION_IN_NAME,
@@ -139,7 +139,7 @@ public final class DefinitionCheck {
      * Checks {@code whenInProgress = SKIP}. A skipped duplicate gets no result, so the method must return {@code void}
      * or an {@code Optional}.
      */
-    private void skipping(Definition definition, Type type) {
+    private void checkSkipping(Definition definition, Type type) {
         boolean skips = definition.whenInProgress() == WhenInProgress.SKIP;
         boolean lacksResult = skips && type != void.class && type != Void.class && !OutcomeFormat.isOptional(type);
         rejectIf(
@@ -159,7 +159,7 @@ public final class DefinitionCheck {
                                 + " choose REJECT or WAIT");
     }
 
-    private void period(Definition definition) {
+    private void checkPeriod(Definition definition) {
         if (definition.hasPeriod()) {
             rejectIf(
                     definition.isForRequests(),
@@ -180,7 +180,7 @@ public final class DefinitionCheck {
         }
     }
 
-    private void rejections(Definition definition) {
+    private void checkRejections(Definition definition) {
         definition.replayOn().stream()
                 .filter(type -> type.isAssignableFrom(RuntimeException.class))
                 .forEach(type -> rejectIf(
@@ -236,9 +236,9 @@ public final class DefinitionCheck {
         return types.length == 0 || (types.length == 1 && types[0] == String.class);
     }
 
-    private void durability(Definition definition, Optional<String> notTransactional) {
+    private void checkDurability(Definition definition, Optional<String> notTransactional) {
         if (definition.isDurable()) {
-            durable(definition, notTransactional);
+            checkDurable(definition, notTransactional);
         } else {
             rejectIf(
                     context.knowsStore() && !context.hasVolatileStore(),
@@ -247,7 +247,7 @@ public final class DefinitionCheck {
         }
     }
 
-    private void durable(Definition definition, Optional<String> notTransactional) {
+    private void checkDurable(Definition definition, Optional<String> notTransactional) {
         rejectIf(
                 context.knowsStore()
                         && !context.settings().hasDurableStore()
@@ -301,10 +301,10 @@ public final class DefinitionCheck {
      * Checks {@code recovery = RECONCILE} and {@code acknowledgeInDoubt}. Reconciliation needs a {@code Reconciler}
      * bean, which finds out whether an attempt with an unknown outcome took effect.
      */
-    private void recovery(Definition definition) {
+    private void checkRecovery(Definition definition) {
         boolean reconciles = definition.recovery() == Recovery.RECONCILE;
         if (reconciles) {
-            reconciler(definition);
+            checkReconciler(definition);
         }
         definition.acknowledgeInDoubt().ifPresent(status -> {
             warnIf(
@@ -319,7 +319,7 @@ public final class DefinitionCheck {
         });
     }
 
-    private void reconciler(Definition definition) {
+    private void checkReconciler(Definition definition) {
         if (context.settings().hasCustomStore()) {
             problems.add(new Problem(
                     Message.RECONCILE_WITH_CUSTOM_STORE,

@@ -171,7 +171,7 @@ public record DeployedApplication(
         // the application has switched that bean off.
         if (!Quarkus.isArc(server.container())) {
             problems.addAll(InterceptionCheck.run(components, checkedNames(), findings));
-            problems.addAll(invisibleBeans(components));
+            problems.addAll(checkBeanVisibility(components));
         }
         problems.addAll(new SharedOperations(components, server.container(), settings).problems(methods, findings));
         return problems;
@@ -181,7 +181,7 @@ public record DeployedApplication(
      * Reports beans that the application provides for the library, but that the library cannot see. In the lib
      * directory of an EAR, the library serves all modules, but sees no beans of a web module.
      */
-    private List<Problem> invisibleBeans(Components components) {
+    private List<Problem> checkBeanVisibility(Components components) {
         return DeploymentChecks.PROVIDED.stream()
                 .filter(type -> checked.filter(known -> known.provides(type)).isPresent()
                         || components.beansOf(type).findAny().isPresent())

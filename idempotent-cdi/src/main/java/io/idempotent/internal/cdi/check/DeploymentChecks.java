@@ -203,10 +203,10 @@ public class DeploymentChecks implements BuildCompatibleExtension {
     public void addIdempotentClassesBean(SyntheticComponents components) {
         beanClasses.removeAll(specialized);
         beanClasses.removeIf(DeploymentChecks::isOfServer);
-        Set<String> idempotent = idempotentClasses();
+        Set<String> idempotent = findIdempotentClasses();
         Set<Problem> warnings = new LinkedHashSet<>();
         ClassChecks checks = new ClassChecks(idempotent, interceptors, Quarkus.isArc(components), warnings::add);
-        loadedClasses().forEach(beanClass -> classErrors.put(beanClass, checks.errors(beanClass)));
+        loadClasses().forEach(beanClass -> classErrors.put(beanClass, checks.errors(beanClass)));
         Stream<String> beansAndInterceptors =
                 Stream.concat(beanClasses.stream(), interceptors.stream().map(EnabledInterceptor::name));
         boolean injectsContext = beansAndInterceptors.anyMatch(ContextHolders::holdsContext);
@@ -247,13 +247,13 @@ public class DeploymentChecks implements BuildCompatibleExtension {
         return GlassFish.syntheticBeanClass(components, type, ContainerTransactions.class);
     }
 
-    private Stream<Class<?>> loadedClasses() {
+    private Stream<Class<?>> loadClasses() {
         return beanClasses.stream()
                 .flatMap(name -> BeanClassCheck.load(name).stream())
                 .sorted(SharedOperations.SUPERCLASSES_FIRST);
     }
 
-    private Set<String> idempotentClasses() {
+    private Set<String> findIdempotentClasses() {
         return beanClasses.stream()
                 .filter(beanClass ->
                         !BeanClassCheck.idempotentMethods(beanClass).isEmpty())
@@ -271,10 +271,10 @@ public class DeploymentChecks implements BuildCompatibleExtension {
             messages.error(NO_CONFIG.toString());
             return;
         }
-        Set<String> idempotent = idempotentClasses();
+        Set<String> idempotent = findIdempotentClasses();
         Optional<Problem> withoutJson = needsJson(idempotent) ? DefinitionCheck.withoutJson() : Optional.empty();
         // Without JSON-B the result types cannot be checked, so only the missing JSON-B is reported.
-        Set<Problem> problems = withoutJson.map(Set::of).orElseGet(() -> problems(idempotent, messages));
+        Set<Problem> problems = withoutJson.map(Set::of).orElseGet(() -> findProblems(idempotent, messages));
         problems.forEach(problem -> messages.error(problem.toString()));
     }
 
@@ -290,18 +290,18 @@ public class DeploymentChecks implements BuildCompatibleExtension {
         return !idempotent.isEmpty() && !provided.contains(ResultCodec.class.getName());
     }
 
-    private Set<Problem> problems(Set<String> idempotent, Messages messages) {
+    private Set<Problem> findProblems(Set<String> idempotent, Messages messages) {
         Settings settings = SettingsReader.read(ConfigProvider.getConfig());
         Supplier<BeanClassCheck> newCheck = () -> new BeanClassCheck(new DeploymentContext(
                         settings,
                         hasRedisBean || settings.redis().isConfigured(),
                         needsJson(idempotent) ? Optional.of(new JsonbResultCodec()) : Optional.empty(),
                         hasHttpModule,
-                        this::reconcilers)
+                        this::countReconcilers)
                 .withoutWarnings());
         BeanClassCheck shared = newCheck.get();
         Set<Problem> problems = new LinkedHashSet<>();
-        loadedClasses().forEach(beanClass -> {
+        loadClasses().forEach(beanClass -> {
             // Only the running container knows which bean replaces which. So the operation names of such a bean are
             // compared with those of other beans at startup.
             boolean mayShareNames = alternatives.contains(beanClass.getName()) || Quarkus.isDefaultBean(beanClass);
@@ -320,7 +320,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
      * because one of several beans may be a CDI alternative that replaces the others. The check at startup reports an
      * operation that really has several reconcilers.
      */
-    private int reconcilers(String operation) {
+    private int countReconcilers(String operation) {
         return reconciled.contains(operation) ? 1 : 0;
     }
 

@@ -76,10 +76,10 @@ final class FireTimeCheck {
                 .annotationType()
                 .getSimpleName()) {
             case "Scheduled" ->
-                !attribute(annotation, "every").equals("")
-                        && attribute(annotation, "cron").equals("");
+                !readAttribute(annotation, "every").equals("")
+                        && readAttribute(annotation, "cron").equals("");
             case "Schedules" ->
-                attribute(annotation, "value") instanceof Annotation[] repeated && hasInterval(repeated);
+                readAttribute(annotation, "value") instanceof Annotation[] repeated && hasInterval(repeated);
             default -> false;
         });
     }
@@ -88,7 +88,7 @@ final class FireTimeCheck {
      * Returns the value of the annotation's attribute, or the empty string if there is no such attribute. Another
      * scheduler's annotation may have the same simple name but other attributes.
      */
-    private static Object attribute(Annotation annotation, String name) {
+    private static Object readAttribute(Annotation annotation, String name) {
         try {
             Method attribute = annotation.annotationType().getMethod(name);
             attribute.trySetAccessible();
@@ -107,7 +107,7 @@ final class FireTimeCheck {
                 && !BeanMethod.annotations(method).contains("jakarta.ejb.Timeout")) {
             return false;
         }
-        List<String> factories = callsInClassOf(method)
+        List<String> factories = readCallsInClassOf(method)
                 .filter(called -> called.owner().equals("jakarta.ejb.TimerService"))
                 .map(ClassFile.Signature::name)
                 .filter(name -> name.startsWith("create"))
@@ -128,7 +128,7 @@ final class FireTimeCheck {
             return false;
         }
         return Arrays.stream(method.getParameterTypes())
-                .anyMatch(type -> callsInClassOf(method).anyMatch(called -> readsJob(called, type)));
+                .anyMatch(type -> readCallsInClassOf(method).anyMatch(called -> readsJob(called, type)));
     }
 
     private static boolean readsJob(ClassFile.Signature called, Class<?> argument) {
@@ -138,7 +138,7 @@ final class FireTimeCheck {
                 : place >= 0 && place < called.descriptor().indexOf(')');
     }
 
-    private static Stream<ClassFile.Signature> callsInClassOf(Method method) {
+    private static Stream<ClassFile.Signature> readCallsInClassOf(Method method) {
         Class<?> bean = method.getDeclaringClass();
         return ClassFile.of(bean.getName(), bean.getClassLoader()).stream()
                 .flatMap(file -> file.code().stream())

@@ -184,11 +184,13 @@ public final class InterceptionCheck {
                     methods.stream().anyMatch(each -> each.method().getName().startsWith("do"));
             report(
                     isRegistered(type) && isCalledOnThis,
-                    madeByServer(type, "move them to a bean that the servlet injects"));
+                    serverCreationProblem(type, "move them to a bean that the servlet injects"));
         } else if (extendsAny(type, "jakarta.batch.api.")) {
-            report(isRegistered(type), madeByServer(type, "annotate the class with @Dependent"));
+            report(isRegistered(type), serverCreationProblem(type, "annotate the class with @Dependent"));
         } else if (BeanMethod.annotations(type).contains(SERVER_ENDPOINT)) {
-            report(ServerNames.ignoresUnscopedEndpoints(), madeByServer(type, "annotate the class with @Dependent"));
+            report(
+                    ServerNames.ignoresUnscopedEndpoints(),
+                    serverCreationProblem(type, "annotate the class with @Dependent"));
         } else if (!methods.stream().allMatch(this::isServedByFilter)) {
             findings.warn(notABean(type.getName()));
         }
@@ -227,7 +229,7 @@ public final class InterceptionCheck {
         }
     }
 
-    private static Problem madeByServer(Class<?> type, String remedy) {
+    private static Problem serverCreationProblem(Class<?> type, String remedy) {
         return new Problem(
                 Message.CREATED_BY_SERVER,
                 type.getName(),

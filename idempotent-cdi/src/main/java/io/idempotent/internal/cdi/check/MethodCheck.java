@@ -92,21 +92,21 @@ public final class MethodCheck {
     }
 
     public static List<Problem> problems(BeanMethod method, Definition definition, DeploymentContext context) {
-        return new MethodCheck(method, definition, context).problems();
+        return new MethodCheck(method, definition, context).checkAll();
     }
 
-    private List<Problem> problems() {
+    private List<Problem> checkAll() {
         if (method.isExemptFromClassAnnotation()) {
-            httpModule(context.hasHttpModule());
+            checkHttpModule(context.hasHttpModule());
             return check.problems();
         }
-        place();
-        modifiers();
-        keys();
-        requests();
-        asynchrony();
-        joinedReconciliation();
-        lateObserver();
+        checkPlace();
+        checkModifiers();
+        checkKeys();
+        checkRequests();
+        checkAsynchrony();
+        checkJoinedReconciliation();
+        checkLateObserver();
         ReplyParameterCheck.check(method, definition, check);
         FaultToleranceCheck.warn(method, check);
         CheckedExceptionCheck.warn(method, definition, context.settings().rollback(), check);
@@ -115,11 +115,11 @@ public final class MethodCheck {
                 || replaysResponseByArguments(method, definition);
         // The JVM sees Object as the return type of a Kotlin function that suspends, or that returns a Result.
         if (isResponse || method.isCoroutine()) {
-            check.allButResult(definition, method.result(), notTransactional());
+            check.allButResult(definition, method.result(), explainMissingTransaction());
         } else if (Kotlin.mayReturnResult(method.method())) {
-            check.kotlinResult(definition).allButResult(definition, method.result(), notTransactional());
+            check.kotlinResult(definition).allButResult(definition, method.result(), explainMissingTransaction());
         } else {
-            check.all(definition, method.result(), notTransactional());
+            check.all(definition, method.result(), explainMissingTransaction());
         }
         check.report(context.claimName(definition.name(), method).stream().toList());
         return check.problems();
@@ -144,7 +144,7 @@ public final class MethodCheck {
         return BeanMethod.isOfPlatform(method) || !Collections.disjoint(CALLBACKS, BeanMethod.annotations(method));
     }
 
-    private void place() {
+    private void checkPlace() {
         check.rejectIf(
                         isNonBusinessMethod(method.method()),
                         Message.CALLBACK_METHOD,
@@ -156,7 +156,7 @@ public final class MethodCheck {
                         "no interceptor runs around a decorator; annotate the method of the bean that it decorates");
     }
 
-    private void lateObserver() {
+    private void checkLateObserver() {
         boolean runsDuringCommit = Arrays.stream(method.method().getParameters())
                 .map(parameter -> parameter.getAnnotation(Observes.class))
                 .anyMatch(observes -> observes != null && observes.during() == TransactionPhase.BEFORE_COMPLETION);
@@ -169,7 +169,7 @@ public final class MethodCheck {
                         + " done. Remove 'during', or call EntityManager.flush() at the end of the method");
     }
 
-    private void modifiers() {
+    private void checkModifiers() {
         int modifiers = method.method().getModifiers();
         Class<?> beanClass = method.beanClass();
         boolean isPackagePrivate = (modifiers & (Modifier.PUBLIC | Modifier.PROTECTED | Modifier.PRIVATE)) == 0;
@@ -191,10 +191,10 @@ public final class MethodCheck {
                                 + beanClass.getName() + "; make it protected or public");
     }
 
-    private void keys() {
+    private void checkKeys() {
         if (!definition.isForRequests()) {
-            KeyCompiler compiler = compiler(method);
-            KeyTemplate keys = keys(compiler, definition).withRequestBody(ContentKeyCheck.requestBody(method));
+            KeyCompiler compiler = createCompiler(method);
+            KeyTemplate keys = compileKeys(compiler, definition).withRequestBody(ContentKeyCheck.requestBody(method));
             ContentKeyCheck.check(method, definition, keys, (id, text) -> check.warnIf(true, id, text));
             CollisionWarnings.checkTypes(keys, (id, text) -> check.warnIf(true, id, text));
             FireTimeCheck.check(method, definition, keys, check);
@@ -202,7 +202,7 @@ public final class MethodCheck {
         }
     }
 
-    private static KeyCompiler compiler(BeanMethod method) {
+    private static KeyCompiler createCompiler(BeanMethod method) {
         return new KeyCompiler(method.method(), method.beanClass(), Problem.place(method.method()));
     }
 
@@ -210,10 +210,10 @@ public final class MethodCheck {
     public static KeyTemplate keys(BeanMethod method, Definition definition) {
         return definition.isForRequests()
                 ? KeyTemplate.none()
-                : keys(compiler(method), definition).withRequestBody(ContentKeyCheck.requestBody(method));
+                : compileKeys(createCompiler(method), definition).withRequestBody(ContentKeyCheck.requestBody(method));
     }
 
-    private static KeyTemplate keys(KeyCompiler compiler, Definition definition) {
+    private static KeyTemplate compileKeys(KeyCompiler compiler, Definition definition) {
         if (definition.hasPeriod()) {
             return compiler.compileForPeriod(definition.key(), definition.payload());
         }
@@ -227,17 +227,17 @@ public final class MethodCheck {
      * Rejects a method that returns before it has run, unless it returns a {@code CompletionStage} or {@code Uni}. Its
      * caller would never learn that the call was rejected or has failed.
      */
-    private void asynchrony() {
-        asynchronous()
+    private void checkAsynchrony() {
+        findAsynchronousAnnotation()
                 .filter(annotation -> !method.isAsync())
-                .ifPresent(annotation ->
-                        returnsBefore("@" + annotation, annotation.startsWith("jakarta.ejb.") ? MOVE : RETURN_A_STAGE));
+                .ifPresent(annotation -> rejectEarlyReturn(
+                        "@" + annotation, annotation.startsWith("jakarta.ejb.") ? MOVE : RETURN_A_STAGE));
         if (method.isCoroutine()) {
-            returnsBefore("suspend", "move the work to a function that does not suspend, and call that");
+            rejectEarlyReturn("suspend", "move the work to a function that does not suspend, and call that");
         }
     }
 
-    private void returnsBefore(String how, String remedy) {
+    private void rejectEarlyReturn(String how, String remedy) {
         check.rejectIf(
                 true,
                 Message.RETURNS_BEFORE_RUN,
@@ -245,7 +245,7 @@ public final class MethodCheck {
                         + "), so its caller never learns that it was rejected or has failed; " + remedy);
     }
 
-    private Optional<String> asynchronous() {
+    private Optional<String> findAsynchronousAnnotation() {
         return BeanMethod.annotations(method.method(), method.method().getDeclaringClass(), method.beanClass()).stream()
                 .filter(ASYNCHRONOUS::contains)
                 .findFirst();
@@ -256,7 +256,7 @@ public final class MethodCheck {
      * a record of each call whose outcome is unknown, even after a rollback. In a joined transaction, that record would
      * be rolled back too.
      */
-    private void joinedReconciliation() {
+    private void checkJoinedReconciliation() {
         boolean alwaysJoins = !method.isAsync() && !definition.isForRequests() && method.alwaysJoins();
         check.rejectIf(
                 alwaysJoins && definition.recovery() == Recovery.RECONCILE,
@@ -266,7 +266,7 @@ public final class MethodCheck {
                         + " has it");
     }
 
-    private Optional<String> notTransactional() {
+    private Optional<String> explainMissingTransaction() {
         if (method.isAsync()) {
             return Optional.of(ASYNC);
         }
@@ -284,22 +284,22 @@ public final class MethodCheck {
      * key comes from the arguments, the annotation must not set attributes that apply only to keys from an HTTP
      * request.
      */
-    private void requests() {
+    private void checkRequests() {
         check.rejectIf(
                 method.isLocator(),
                 Message.SUB_RESOURCE_LOCATOR,
                 "a sub-resource locator runs before a request is known; annotate the methods of what it returns");
         if (!definition.isForRequests()) {
-            withoutRequest();
+            checkWithoutRequest();
         } else {
-            httpModule(context.hasHttpModule());
-            requestPlace();
-            requestMembers();
-            asyncResponses(definition.isDurable());
+            checkHttpModule(context.hasHttpModule());
+            checkRequestPlace();
+            checkRequestMembers();
+            checkAsyncResponses(definition.isDurable());
         }
     }
 
-    private void withoutRequest() {
+    private void checkWithoutRequest() {
         String unused =
                 "'keyHeader' and 'anonymous' have no effect on a key from the arguments, which needs no authentication"
                         + " unless includePrincipal = true; remove them, and keep anonymous callers out with"
@@ -324,7 +324,7 @@ public final class MethodCheck {
                     Message.RESPONSE_WITHOUT_HTTP_MODULE,
                     "the method returns a Response, but idempotent-jaxrs-filter, which stores it, is not on the class path;"
                             + " add it, or return the entity");
-            replayStatuses();
+            checkReplayStatuses();
         } else {
             check.rejectIf(
                     !definition.replayStatuses().isEmpty(),
@@ -333,7 +333,7 @@ public final class MethodCheck {
         }
     }
 
-    private void httpModule(boolean isThere) {
+    private void checkHttpModule(boolean isThere) {
         check.rejectIf(
                 !isThere,
                 Message.NO_HTTP_MODULE,
@@ -341,7 +341,7 @@ public final class MethodCheck {
                         + " use key expressions");
     }
 
-    private void requestPlace() {
+    private void checkRequestPlace() {
         check.rejectIf(
                 definition.isOnMethod() && !method.servesRequests() && !method.isLocator(),
                 Message.NOT_A_RESOURCE_METHOD,
@@ -349,7 +349,7 @@ public final class MethodCheck {
                         + " serves the request");
     }
 
-    private void requestMembers() {
+    private void checkRequestMembers() {
         check.rejectIf(
                 !definition.key().isEmpty() || !definition.payload().isEmpty(),
                 Message.EXPRESSION_WITH_REQUEST_KEY,
@@ -365,10 +365,10 @@ public final class MethodCheck {
                         .isPresent(),
                 Message.INVALID_KEY_HEADER,
                 "'keyHeader' is not the name of a header; give the name alone, such as \"webhook-id\"");
-        replayStatuses();
+        checkReplayStatuses();
     }
 
-    private void replayStatuses() {
+    private void checkReplayStatuses() {
         definition.replayStatuses().stream()
                 .filter(status -> status < 400 || status > 499 || NEVER_REPLAYED.contains(status))
                 .forEach(status -> check.rejectIf(
@@ -378,7 +378,7 @@ public final class MethodCheck {
                                 + " remove it"));
     }
 
-    private void asyncResponses(boolean isDurable) {
+    private void checkAsyncResponses(boolean isDurable) {
         check.rejectIf(
                 isDurable && method.isSuspended(),
                 Message.DURABLE_ASYNC_RESPONSE,

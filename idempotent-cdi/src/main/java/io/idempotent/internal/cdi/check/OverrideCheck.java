@@ -31,7 +31,7 @@ public final class OverrideCheck {
      * @param config the application's configuration
      * @param methods the idempotent methods of all beans
      */
-    public static List<Problem> unmatched(Config config, List<BeanMethod> methods) {
+    public static List<Problem> findUnmatched(Config config, List<BeanMethod> methods) {
         Set<String> read = prefixes(methods);
         List<Problem> warnings = new ArrayList<>();
         for (String name : namesInEffect(config)) {

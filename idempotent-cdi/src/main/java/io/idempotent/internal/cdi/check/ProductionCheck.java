@@ -26,11 +26,11 @@ public final class ProductionCheck {
 
     public ProductionCheck(DeploymentContext actual, CdiLookup server) {
         this.actual = actual;
-        this.production = actual.settings().isInMemory() ? production(actual, server) : Optional.empty();
+        this.production = actual.settings().isInMemory() ? readProductionContext(actual, server) : Optional.empty();
     }
 
     /** Returns the context for checks with the production settings, or empty if those settings name no store. */
-    private static Optional<DeploymentContext> production(DeploymentContext test, CdiLookup server) {
+    private static Optional<DeploymentContext> readProductionContext(DeploymentContext test, CdiLookup server) {
         Settings settings = SettingsReader.readForProduction();
         if (!settings.hasDurableStore() && !settings.redis().isConfigured()) {
             return Optional.empty();

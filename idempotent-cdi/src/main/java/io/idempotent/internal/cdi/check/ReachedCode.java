@@ -49,7 +49,7 @@ public final class ReachedCode {
      * implements {@link io.idempotent.spi.Attempts#usedBy}.
      */
     public static Set<Attempts.Member> from(Class<?> type, Predicate<String> methods) {
-        return type.getClassLoader() == null ? Set.of() : new ReachedCode(type).from(methods);
+        return type.getClassLoader() == null ? Set.of() : new ReachedCode(type).collectFrom(methods);
     }
 
     /**
@@ -74,18 +74,18 @@ public final class ReachedCode {
         return new Attempts.Member(signature.owner(), signature.name(), signature.descriptor());
     }
 
-    private Set<Attempts.Member> from(Predicate<String> methods) {
+    private Set<Attempts.Member> collectFrom(Predicate<String> methods) {
         Set<Attempts.Member> used = new HashSet<>();
         Set<ClassFile.Signature> seen = new HashSet<>();
-        Deque<ClassFile.Code> open = new ArrayDeque<>(code(start.getName(), methods));
+        Deque<ClassFile.Code> open = new ArrayDeque<>(readCode(start.getName(), methods));
         while (!open.isEmpty() && seen.size() < MOST_METHODS) {
             ClassFile.Code code = open.remove();
             if (seen.add(code.method())) {
                 code.others().forEach(type -> used.add(new Attempts.Member(type, "", "")));
-                code.made().forEach(type -> open.addAll(code(type, any -> true)));
+                code.made().forEach(type -> open.addAll(readCode(type, any -> true)));
                 Stream.concat(code.calls().stream(), code.superCalls().stream()).forEach(called -> {
                     used.add(new Attempts.Member(called.owner(), called.name(), called.descriptor()));
-                    open.addAll(code(called.owner(), called.name()::equals));
+                    open.addAll(readCode(called.owner(), called.name()::equals));
                 });
             }
         }
@@ -93,7 +93,7 @@ public final class ReachedCode {
     }
 
     /** Returns the code of the selected methods of an application class, including inherited methods. */
-    private List<ClassFile.Code> code(String type, Predicate<String> methods) {
+    private List<ClassFile.Code> readCode(String type, Predicate<String> methods) {
         if (!isBelow(application, type)) {
             return List.of();
         }
@@ -101,7 +101,7 @@ public final class ReachedCode {
         if (file == null) {
             return List.of();
         }
-        List<ClassFile.Code> inherited = code(file.superclass(), methods);
+        List<ClassFile.Code> inherited = readCode(file.superclass(), methods);
         return Stream.concat(file.code().stream(), inherited.stream())
                 .filter(code -> methods.test(code.method().name()))
                 .toList();

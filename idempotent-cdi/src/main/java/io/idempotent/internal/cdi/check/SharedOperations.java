@@ -108,7 +108,7 @@ public final class SharedOperations {
 
     /** Returns whether a bean is injected by a type that its alternative lacks, so that both are in use. */
     private boolean isInjectedBeside(Bean<?> bean, Bean<?> alternative) {
-        return injectedTypes(bean).anyMatch(required -> !hasType(alternative, required));
+        return findInjectedTypes(bean).anyMatch(required -> !hasType(alternative, required));
     }
 
     /**
@@ -132,11 +132,11 @@ public final class SharedOperations {
         }
         return operations.values().stream()
                 .filter(sharing -> sharing.size() > 1)
-                .flatMap(sharing -> problem(active(sharing), findings).stream())
+                .flatMap(sharing -> checkSharing(findActive(sharing), findings).stream())
                 .toList();
     }
 
-    private Optional<Problem> problem(List<BeanMethod> active, Findings findings) {
+    private Optional<Problem> checkSharing(List<BeanMethod> active, Findings findings) {
         if (active.size() < 2) {
             return Optional.empty();
         }
@@ -176,7 +176,7 @@ public final class SharedOperations {
      * Returns the methods whose beans are in use. It drops the beans that another bean replaces, and the beans that
      * Quarkus has removed as unused.
      */
-    private List<BeanMethod> active(List<BeanMethod> sharing) {
+    private List<BeanMethod> findActive(List<BeanMethod> sharing) {
         List<BeanMethod> active = new ArrayList<>();
         for (BeanMethod method : sharing) {
             Optional<Bean<?>> bean = beanOf(method);
@@ -268,10 +268,10 @@ public final class SharedOperations {
     }
 
     private boolean isInjected(Bean<?> bean) {
-        return injectedTypes(bean).findAny().isPresent();
+        return findInjectedTypes(bean).findAny().isPresent();
     }
 
-    private Stream<Class<?>> injectedTypes(Bean<?> bean) {
+    private Stream<Class<?>> findInjectedTypes(Bean<?> bean) {
         return components.beans().stream()
                 .flatMap(other -> other.getInjectionPoints().stream())
                 .filter(point -> !point.isDelegate() && bean.getQualifiers().containsAll(point.getQualifiers()))

@@ -24,7 +24,7 @@ public final class StoreBeanCheck {
 
     /** Returns the store of {@code idempotent.store=custom}, and adds the reasons why it cannot keep the guarantee. */
     public static Optional<CustomStore> customStore(CdiLookup server, Settings settings, List<Problem> problems) {
-        problems.addAll(problemsBesideTheBean(server, settings));
+        problems.addAll(checkEnvironment(server, settings));
         if (!server.hasOne(IdempotencyStore.class)) {
             String text = server.has(IdempotencyStore.class)
                     ? "there are several beans of type IdempotencyStore; give exactly one the qualifier @Default"
@@ -38,11 +38,11 @@ public final class StoreBeanCheck {
         try {
             store = new CustomStore(server.bean(IdempotencyStore.class).orElseThrow());
         } catch (RuntimeException failure) {
-            problems.add(notCreated(failure));
+            problems.add(reportCreationFailure(failure));
             return Optional.empty();
         }
         try {
-            problems.addAll(withoutTransactions(store));
+            problems.addAll(checkCompletesInTransaction(store));
         } catch (RuntimeException reportedAfterStartup) {
             // That first call creates a normal-scoped bean, whose @Resource fields Payara cannot inject yet.
         }
@@ -52,13 +52,13 @@ public final class StoreBeanCheck {
     /** Checks the store bean again once the application has started. It must now be possible to create it. */
     public static List<Problem> afterStartup(CustomStore store) {
         try {
-            return withoutTransactions(store);
+            return checkCompletesInTransaction(store);
         } catch (RuntimeException failure) {
-            return List.of(notCreated(failure));
+            return List.of(reportCreationFailure(failure));
         }
     }
 
-    private static Problem notCreated(RuntimeException failure) {
+    private static Problem reportCreationFailure(RuntimeException failure) {
         Problem problem = new Problem(
                 Message.NO_STORE_BEAN,
                 PLACE,
@@ -68,7 +68,7 @@ public final class StoreBeanCheck {
         return problem;
     }
 
-    private static List<Problem> withoutTransactions(CustomStore store) {
+    private static List<Problem> checkCompletesInTransaction(CustomStore store) {
         if (store.completesInTransaction()) {
             return List.of();
         }
@@ -81,7 +81,7 @@ public final class StoreBeanCheck {
                         + " crash may repeat a call"));
     }
 
-    private static List<Problem> problemsBesideTheBean(CdiLookup server, Settings settings) {
+    private static List<Problem> checkEnvironment(CdiLookup server, Settings settings) {
         List<Problem> problems = new ArrayList<>();
         if (!ServerTransactions.exist(server)) {
             problems.add(

@@ -98,46 +98,47 @@ final class UninterceptedCalls {
      */
     List<Problem> problems(Class<?> beanClass) {
         List<Problem> problems =
-                new ArrayList<>(IS_LIBRARY.test(beanClass.getName()) ? List.of() : madeWithNew(beanClass));
+                new ArrayList<>(IS_LIBRARY.test(beanClass.getName()) ? List.of() : checkCreationWithNew(beanClass));
         if (!interceptsOwnCalls && idempotentBeans.contains(beanClass.getName())) {
             problems.addAll(ownCalls(beanClass));
         }
         if (beanClass.isAnnotationPresent(Decorator.class)) {
-            delegates(beanClass).forEach((delegate, type) -> problems.addAll(delegateCalls(beanClass, delegate, type)));
+            findDelegates(beanClass)
+                    .forEach((delegate, type) -> problems.addAll(checkDelegateCalls(beanClass, delegate, type)));
         }
         return problems;
     }
 
     /** Returns the problem as an error if it is certain, and otherwise reports it as a warning. */
-    private Optional<Problem> errorIf(boolean isCertain, Problem problem) {
+    private Optional<Problem> rejectOrWarn(boolean isCertain, Problem problem) {
         if (!isCertain) {
             warnings.accept(problem);
         }
         return Optional.of(problem).filter(any -> isCertain);
     }
 
-    private static Optional<ClassFile> file(String name, Class<?> user) {
+    private static Optional<ClassFile> readClassFile(String name, Class<?> user) {
         return name.startsWith("java.") ? Optional.empty() : ClassFile.of(name, user.getClassLoader());
     }
 
-    private List<Problem> madeWithNew(Class<?> beanClass) {
+    private List<Problem> checkCreationWithNew(Class<?> beanClass) {
         Matcher neighbours = NEIGHBOURS.matcher(beanClass.getName());
         String packages = neighbours.lookingAt() ? neighbours.group() : "";
         Predicate<String> isNear = name -> name.startsWith(packages) && !IS_LIBRARY.test(name);
-        Deque<Code> open = new ArrayDeque<>(allCode(beanClass.getName(), beanClass));
+        Deque<Code> open = new ArrayDeque<>(readAllCode(beanClass.getName(), beanClass));
         List<Problem> problems = new ArrayList<>();
         while (!open.isEmpty()) {
             Code code = open.pop();
             if (followed.add(code.method())) {
                 code.made().stream().filter(isNear).forEach(made -> {
-                    open.addAll(allCode(made, beanClass));
-                    madeWithNew(code, made, beanClass)
-                            .flatMap(found -> errorIf(isUsedAsBean(code, made, beanClass), found))
+                    open.addAll(readAllCode(made, beanClass));
+                    checkCreationWithNew(code, made, beanClass)
+                            .flatMap(found -> rejectOrWarn(isUsedAsBean(code, made, beanClass), found))
                             .ifPresent(problems::add);
                 });
                 code.calls().stream()
                         .filter(called -> isNear.test(called.owner()) && resolved.add(called))
-                        .forEach(called -> open.addAll(code(called, beanClass)));
+                        .forEach(called -> open.addAll(readCode(called, beanClass)));
             }
         }
         return problems.stream().distinct().toList();
@@ -148,11 +149,11 @@ final class UninterceptedCalls {
      * with {@code new}, the search for unintercepted calls covers all methods of that object. It cannot follow only the
      * called ones, because a call through an interface does not show which class it reaches.
      */
-    private List<Code> allCode(String className, Class<?> user) {
+    private List<Code> readAllCode(String className, Class<?> user) {
         List<Code> all = withInherited.get(className);
         if (all == null) {
-            all = file(className, user)
-                    .map(file -> Stream.concat(file.code().stream(), allCode(file.superclass(), user).stream())
+            all = readClassFile(className, user)
+                    .map(file -> Stream.concat(file.code().stream(), readAllCode(file.superclass(), user).stream())
                             .toList())
                     .orElse(List.of());
             withInherited.put(className, all);
@@ -164,8 +165,8 @@ final class UninterceptedCalls {
      * Returns the code of the called method, which may be inherited, and the static initializers of its class and
      * superclasses.
      */
-    private List<Code> code(Signature called, Class<?> user) {
-        return allCode(called.owner(), user).stream()
+    private List<Code> readCode(Signature called, Class<?> user) {
+        return readAllCode(called.owner(), user).stream()
                 .filter(code -> isRunBy(called, code.method()))
                 .toList();
     }
@@ -177,12 +178,12 @@ final class UninterceptedCalls {
         return isTarget || method.name().equals("<clinit>");
     }
 
-    private Optional<Problem> madeWithNew(Code maker, String made, Class<?> user) {
+    private Optional<Problem> checkCreationWithNew(Code maker, String made, Class<?> user) {
         if (!idempotentBeans.contains(made) && !looksIdempotent(made, user)) {
             return Optional.empty();
         }
         String place = maker.method().owner();
-        List<Code> all = file(place, user).map(ClassFile::code).orElse(List.of());
+        List<Code> all = readClassFile(place, user).map(ClassFile::code).orElse(List.of());
         boolean intercepts = all.stream()
                 .flatMap(method -> method.calls().stream())
                 .anyMatch(called -> FACTORIES.contains(called.owner()));
@@ -210,7 +211,7 @@ final class UninterceptedCalls {
                 ? Stream.of(maker)
                         .filter(code ->
                                 !code.others().contains(made) && !code.method().hasParameter(made))
-                : allCode(user.getName(), user).stream();
+                : readAllCode(user.getName(), user).stream();
         Stream<Signature> calls =
                 callers.filter(code -> !isEnclosed(code.method(), user)).flatMap(code -> code.calls().stream());
         return calls.filter(called -> called.owner().equals(made))
@@ -261,7 +262,7 @@ final class UninterceptedCalls {
     }
 
     private boolean namesAnnotation(String className, Class<?> user) {
-        return file(className, user)
+        return readClassFile(className, user)
                 .filter(file -> file.names(Idempotent.class) || namesAnnotation(file.superclass(), user))
                 .isPresent();
     }
@@ -274,18 +275,18 @@ final class UninterceptedCalls {
                 .toList();
         Set<Problem> problems = new LinkedHashSet<>();
         for (Class<?> type : DeclaredTypes.hierarchy(beanClass)) {
-            for (Code caller : codeWithInnerClasses(type, beanClass)) {
+            for (Code caller : readCodeWithInnerClasses(type, beanClass)) {
                 for (BeanMethod called : idempotent) {
-                    ownCall(caller, type, called).ifPresent(problems::add);
+                    checkOwnCall(caller, type, called).ifPresent(problems::add);
                 }
             }
         }
         return List.copyOf(problems);
     }
 
-    private List<Code> codeWithInnerClasses(Class<?> type, Class<?> user) {
+    private List<Code> readCodeWithInnerClasses(Class<?> type, Class<?> user) {
         return withInnerClasses(type)
-                .flatMap(name -> file(name, user).stream())
+                .flatMap(name -> readClassFile(name, user).stream())
                 .flatMap(file -> file.code().stream())
                 .toList();
     }
@@ -339,13 +340,13 @@ final class UninterceptedCalls {
         if (!callsSuper) {
             return false;
         }
-        return nearestInherited(type, method)
+        return findNearestInherited(type, method)
                 .filter(target -> target.equals(method) || Binding.on(target).isPresent())
                 .isPresent();
     }
 
     /** Returns the declaration that a call of the method through {@code super} reaches. */
-    private static Optional<Method> nearestInherited(Class<?> type, Method method) {
+    private static Optional<Method> findNearestInherited(Class<?> type, Method method) {
         return DeclaredTypes.superclasses(type).stream()
                 .skip(1)
                 .flatMap(parent -> DeclaredTypes.methods(parent).stream())
@@ -392,7 +393,7 @@ final class UninterceptedCalls {
     }
 
     /** Returns the decorator's fields and parameters that have {@code @Delegate}, each with its generic type. */
-    private static Map<AnnotatedElement, Type> delegates(Class<?> decorator) {
+    private static Map<AnnotatedElement, Type> findDelegates(Class<?> decorator) {
         Map<AnnotatedElement, Type> all = new HashMap<>();
         DeclaredTypes.fieldsWithInherited(decorator).forEach(field -> all.put(field, field.getGenericType()));
         Stream.<Executable>concat(
@@ -448,7 +449,7 @@ final class UninterceptedCalls {
      * decorates. Interceptors run before decorators, so such a call is not intercepted. Nothing is reported if the
      * decorator has a second field of the delegate's type, because the call may go to the bean in that field instead.
      */
-    private List<Problem> delegateCalls(Class<?> decorator, AnnotatedElement delegate, Type type) {
+    private List<Problem> checkDelegateCalls(Class<?> decorator, AnnotatedElement delegate, Type type) {
         Class<?> raw = DeclaredTypes.raw(type);
         long references = DeclaredTypes.fieldsWithInherited(decorator)
                 .filter(field -> field.getType() == raw)
@@ -460,13 +461,13 @@ final class UninterceptedCalls {
         return idempotentBeans.stream()
                 .flatMap(name -> BeanClassCheck.idempotentMethods(name).stream())
                 .filter(idempotent -> decorates(delegate, type, idempotent.beanClass()))
-                .flatMap(idempotent -> otherCallers(decorator, receivers, idempotent)
-                        .map(caller -> calledByDecorator(idempotent, decorator, caller)))
+                .flatMap(idempotent -> findOtherCallers(decorator, receivers, idempotent)
+                        .map(caller -> decoratorCallProblem(idempotent, decorator, caller)))
                 .toList();
     }
 
     /** Returns the decorator's public methods that call the idempotent method, except the one that decorates it. */
-    private static Stream<Method> otherCallers(Class<?> decorator, Set<String> receivers, BeanMethod idempotent) {
+    private static Stream<Method> findOtherCallers(Class<?> decorator, Set<String> receivers, BeanMethod idempotent) {
         return DeclaredTypes.methods(decorator).stream()
                 .filter(caller -> Modifier.isPublic(caller.getModifiers()) && !isSame(caller, idempotent.method()))
                 .filter(caller -> new BeanMethod(caller, decorator)
@@ -474,7 +475,7 @@ final class UninterceptedCalls {
                         .anyMatch(called -> receivers.contains(called.owner()) && refersTo(called, idempotent)));
     }
 
-    private static Problem calledByDecorator(BeanMethod idempotent, Class<?> decorator, Method caller) {
+    private static Problem decoratorCallProblem(BeanMethod idempotent, Class<?> decorator, Method caller) {
         return new Problem(
                 Message.SELF_INVOCATION,
                 Problem.place(idempotent.method()),
@@ -499,7 +500,7 @@ final class UninterceptedCalls {
      * Returns the error if the caller invokes the idempotent method on its own bean instance. If the receiver is only
      * inferred, or the caller runs within an idempotent call, a warning is reported instead.
      */
-    private Optional<Problem> ownCall(Code caller, Class<?> type, BeanMethod idempotent) {
+    private Optional<Problem> checkOwnCall(Code caller, Class<?> type, BeanMethod idempotent) {
         boolean isInherited = callsInherited(caller, type, idempotent.method());
         if (!(isInherited || callsOwn(caller, type.getName(), idempotent)) || isWithin(caller.method(), idempotent)) {
             return Optional.empty();
@@ -507,12 +508,12 @@ final class UninterceptedCalls {
         boolean isOnThis = isInherited
                 || idempotent.beanClass().isAnnotationPresent(Singleton.class)
                 || caller.ownCalls().stream().anyMatch(called -> refersTo(called, idempotent));
-        return errorIf(
+        return rejectOrWarn(
                 isOnThis && !isEnclosed(caller.method(), idempotent.beanClass()),
-                ownCall(caller.method(), type, idempotent.method()));
+                ownCallProblem(caller.method(), type, idempotent.method()));
     }
 
-    private static Problem ownCall(Signature caller, Class<?> type, Method method) {
+    private static Problem ownCallProblem(Signature caller, Class<?> type, Method method) {
         String innerClass = caller.owner().substring(type.getName().length());
         return new Problem(
                 Message.SELF_INVOCATION,

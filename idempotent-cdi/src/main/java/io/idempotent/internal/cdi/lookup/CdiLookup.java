@@ -49,14 +49,14 @@ public final class CdiLookup implements ServerLookup {
 
     /** Returns the number of {@link Reconciler} beans for an operation: 0, 1, or 2 if the choice is ambiguous. */
     public int reconcilers(String operation) {
-        Instance<Reconciler> found = reconciler(operation);
+        Instance<Reconciler> found = selectReconciler(operation);
         if (found.isAmbiguous()) {
             return 2;
         }
         return found.isUnsatisfied() ? 0 : 1;
     }
 
-    private Instance<Reconciler> reconciler(String operation) {
+    private Instance<Reconciler> selectReconciler(String operation) {
         return beans.select(Reconciler.class, Reconciles.Literal.of(operation));
     }
 
@@ -85,7 +85,7 @@ public final class CdiLookup implements ServerLookup {
 
     private Verdict reconcileInContext(DoubtfulAttempt attempt) throws Exception {
         try (BorrowedBean<Reconciler> reconciler =
-                new BorrowedBean<>(container, Reconciler.class, reconciler(attempt.operation()))) {
+                new BorrowedBean<>(container, Reconciler.class, selectReconciler(attempt.operation()))) {
             return reconciler.get().reconcile(attempt);
         }
     }
@@ -149,7 +149,7 @@ public final class CdiLookup implements ServerLookup {
 
     @Override
     public <T> Optional<T> bean(Class<T> type) {
-        return one(candidates(type), type);
+        return getIfUnambiguous(selectCandidates(type), type);
     }
 
     /** Returns one of the library's own beans. The container throws if that bean is missing. */
@@ -159,7 +159,7 @@ public final class CdiLookup implements ServerLookup {
 
     /** Returns whether {@link #bean(Class)} would find a bean, and creates no instance. */
     public boolean hasOne(Class<?> type) {
-        return candidates(type).isResolvable();
+        return selectCandidates(type).isResolvable();
     }
 
     @Override
@@ -167,7 +167,7 @@ public final class CdiLookup implements ServerLookup {
         if (!hasOne(type)) {
             return false;
         }
-        Bean<?> bean = candidates(type).getHandle().getBean();
+        Bean<?> bean = selectCandidates(type).getHandle().getBean();
         try {
             return container.getContext(bean.getScope()).get(bean) != null;
         } catch (ContextNotActiveException outsideItsScope) {
@@ -177,7 +177,7 @@ public final class CdiLookup implements ServerLookup {
 
     /** Reads a value from that bean, for a lookup that is repeated. A dependent bean is destroyed afterwards. */
     public <T, R> Optional<R> read(Class<T> type, Function<T, Optional<R>> reader) {
-        Instance<T> found = candidates(type);
+        Instance<T> found = selectCandidates(type);
         if (found.isUnsatisfied()) {
             return Optional.empty();
         }
@@ -186,17 +186,17 @@ public final class CdiLookup implements ServerLookup {
         }
     }
 
-    private <T> Instance<T> candidates(Class<T> type) {
+    private <T> Instance<T> selectCandidates(Class<T> type) {
         Instance<T> usual = beans.select(type, Default.Literal.INSTANCE);
         return usual.isResolvable() ? usual : beans.select(type, Any.Literal.INSTANCE);
     }
 
     @Override
     public <T> Optional<T> bean(Class<T> type, String name) {
-        return one(beans.select(type, NamedLiteral.of(name)), type);
+        return getIfUnambiguous(beans.select(type, NamedLiteral.of(name)), type);
     }
 
-    private static <T> Optional<T> one(Instance<T> found, Class<T> type) {
+    private static <T> Optional<T> getIfUnambiguous(Instance<T> found, Class<T> type) {
         if (found.isAmbiguous()) {
             throw new IllegalStateException("There is more than one bean of type " + type.getName());
         }

@@ -83,7 +83,7 @@ final class KeyedMethod implements KeyedOperation {
 
     @Override
     public void offer(ServedRequest request) {
-        operations.offered(resource.method());
+        operations.markOffered(resource.method());
         handover.offer(resource.method(), request, driver.caller(idempotent));
     }
 

@@ -28,10 +28,10 @@ public final class ResourceOperations {
 
     /** Returns the method's operation if it stores HTTP responses. */
     public Optional<KeyedOperation> storingResponses(Method method, Class<?> beanClass) {
-        Operation idempotent = operationOf(method, beanClass);
+        Operation idempotent = resolveOperation(method, beanClass);
         BeanMethod resource = new BeanMethod(method, beanClass);
         return idempotent.outcomes().responseFormat().isPresent()
-                ? Optional.of(keyed(resource, idempotent, mode(resource, idempotent)))
+                ? Optional.of(createKeyedOperation(resource, idempotent, chooseMode(resource, idempotent)))
                 : Optional.empty();
     }
 
@@ -39,16 +39,17 @@ public final class ResourceOperations {
     public Optional<KeyedOperation> storingResults(Method method, Class<?> beanClass) {
         return Optional.of(beanClass)
                 .filter(this::isBean)
-                .map(type -> operationOf(method, type))
+                .map(type -> resolveOperation(method, type))
                 .filter(idempotent -> idempotent.outcomes().responseFormat().isEmpty())
-                .map(idempotent -> keyed(new BeanMethod(method, beanClass), idempotent, RequestMode.JOINED));
+                .map(idempotent ->
+                        createKeyedOperation(new BeanMethod(method, beanClass), idempotent, RequestMode.JOINED));
     }
 
-    private Operation operationOf(Method method, Class<?> beanClass) {
+    private Operation resolveOperation(Method method, Class<?> beanClass) {
         return library.startedFor(method, beanClass).operations().of(method, beanClass);
     }
 
-    private KeyedOperation keyed(BeanMethod resource, Operation idempotent, RequestMode mode) {
+    private KeyedOperation createKeyedOperation(BeanMethod resource, Operation idempotent, RequestMode mode) {
         Bootstrap started = library.started();
         return new KeyedMethod(
                 resource,
@@ -64,9 +65,9 @@ public final class ResourceOperations {
         return DeclaredTypes.superclasses(type).stream().anyMatch(library.application()::isBean);
     }
 
-    private RequestMode mode(BeanMethod resource, Operation idempotent) {
+    private RequestMode chooseMode(BeanMethod resource, Operation idempotent) {
         if (!isBean(resource.beanClass())) {
-            return alone(resource.method(), idempotent);
+            return requireUsableWithoutInterceptor(resource.method(), idempotent);
         }
         return resource.isSuspended() || resource.isAsync() ? RequestMode.ASYNC : RequestMode.JOINED;
     }
@@ -75,7 +76,7 @@ public final class ResourceOperations {
      * Returns the mode for a resource that is not a CDI bean, and so has no interceptors. It rejects an operation that
      * needs an interceptor: to read the key from the arguments, or to write the outcome in the method's transaction.
      */
-    private static RequestMode alone(Method method, Operation idempotent) {
+    private static RequestMode requireUsableWithoutInterceptor(Method method, Operation idempotent) {
         if (!idempotent.definition().isForRequests()) {
             throw new Problem(
                             Message.RESOURCE_NOT_INTERCEPTED,

@@ -193,7 +193,7 @@ public record Bootstrap(
         List<BeanMethod> inUse = application.withoutReplaced(methods, settings);
         problems.addAll(application.problems(inUse, settings, findings));
         settings.deprecated().warnings().forEach(findings::warn);
-        OverrideCheck.unmatched(ConfigProvider.getConfig(), methods).forEach(findings::warn);
+        OverrideCheck.findUnmatched(ConfigProvider.getConfig(), methods).forEach(findings::warn);
         if (stores.isEmpty() && problems.isEmpty() && !isNeeded) {
             if (methods.isEmpty()) {
                 return Optional.empty();

@@ -37,8 +37,8 @@ public final class CallBoundaries {
      * committed. Narayana would let a {@code REQUIRED} method join that finished transaction, and the method would in
      * effect run without one. So the finished transaction is suspended during the call.
      */
-    public <T extends @Nullable Object> T separated(Warnings warnings, TransactionBoundary boundary, Callable<T> call)
-            throws Exception {
+    public <T extends @Nullable Object> T runSeparated(
+            Warnings warnings, TransactionBoundary boundary, Callable<T> call) throws Exception {
         if (CallingComponent.leavesConnectionBehind(boundary)) {
             warnings.once(
                     Message.CALLER_HAS_OPEN_CONNECTION,
@@ -50,7 +50,7 @@ public final class CallBoundaries {
             return CallingComponent.around(
                     boundary,
                     () -> boundary == TransactionBoundary.REQUIRED && isAfterCommit.getAsBoolean()
-                            ? new OwnTransactions(transactions()).suspending(call)
+                            ? new OwnTransactions(lookUpTransactions()).suspending(call)
                             : call.call());
         } catch (Exception failure) {
             // An attempt explains its own failure, but a call without a key and the commit of a batch have no attempt.
@@ -65,14 +65,14 @@ public final class CallBoundaries {
         // transactions then, because a runtime without transactions does not have it.
         return boundary == TransactionBoundary.CALLERS
                 ? work.call()
-                : new OwnTransactions(transactions()).within(boundary, work);
+                : new OwnTransactions(lookUpTransactions()).within(boundary, work);
     }
 
     /**
      * Returns the bean that begins and suspends container transactions. It is looked up at its first use, because only
      * some operations need the library to manage a transaction.
      */
-    private ContainerTransactions transactions() {
+    private ContainerTransactions lookUpTransactions() {
         ContainerTransactions known = transactions;
         if (known == null) {
             known = server.required(ContainerTransactions.class);

@@ -65,7 +65,7 @@ public final class CallFactory {
 
     /** Creates a call that runs on its own. */
     public Call call(Operation operation, CallKey key) {
-        Call call = identified(operation, key);
+        Call call = createCall(operation, key);
         if (!key.isMissing()) {
             checkStoreBean(operation);
         }
@@ -74,10 +74,10 @@ public final class CallFactory {
 
     /** Creates an item of a batch. The store bean needs no check, because a batch always has a transaction. */
     public Call batchItem(Operation operation, CallKey key) {
-        return identified(operation, key);
+        return createCall(operation, key);
     }
 
-    private Call identified(Operation operation, CallKey key) {
+    private Call createCall(Operation operation, CallKey key) {
         String name = operation.name();
         if (!operation.isAsync()) {
             CdiLookup.rejectEventLoop(name);

@@ -66,11 +66,11 @@ public final class CallerNames {
      * user whom a JAX-RS filter has authenticated.
      */
     String ofCall(Operation operation) {
-        return resolved().or(() -> authenticated(operation)).orElseThrow(() -> anonymous(operation.name()));
+        return askResolver().or(() -> findAuthenticatedName(operation)).orElseThrow(() -> anonymous(operation.name()));
     }
 
-    private Optional<String> authenticated(Operation operation) {
-        Optional<String> ofRequest = ofRequest();
+    private Optional<String> findAuthenticatedName(Operation operation) {
+        Optional<String> ofRequest = readRequestUser();
         Optional<String> ofContainer;
         try {
             ofContainer = server.read(Principal.class, CallerNames::name);
@@ -94,7 +94,7 @@ public final class CallerNames {
      * Returns the name of the current request's user. Returns empty if the thread has no request scope, or if the runtime
      * does not provide the user on this thread.
      */
-    private Optional<String> ofRequest() {
+    private Optional<String> readRequestUser() {
         try {
             return requestUser.get().flatMap(CallerNames::name);
         } catch (RuntimeException unknownOnThisThread) {
@@ -108,7 +108,7 @@ public final class CallerNames {
      */
     public String sender(Optional<Operation> requested, Optional<Principal> authenticated) {
         String operation = requested.map(Operation::name).orElse(TOKEN_ENDPOINT);
-        Optional<String> known = resolved().or(() -> authenticated.flatMap(CallerNames::name));
+        Optional<String> known = askResolver().or(() -> authenticated.flatMap(CallerNames::name));
         if (known.isEmpty() && authenticated.isPresent() && isNameless(requested, authenticated.get())) {
             reportNameless(warnings(requested), authenticated.get());
         }
@@ -157,7 +157,7 @@ public final class CallerNames {
                 null);
     }
 
-    private Optional<String> resolved() {
+    private Optional<String> askResolver() {
         return resolver.flatMap(PrincipalResolver::principal).filter(ServerNames::isAuthenticated);
     }
 

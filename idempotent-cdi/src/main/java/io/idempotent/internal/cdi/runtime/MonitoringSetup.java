@@ -66,7 +66,7 @@ public final class MonitoringSetup {
         this.node =
                 new NodeMonitoring(storeName(settings), this::storeStatus, isRedisUp(stores), report::deployed, CLOCK);
         this.jobs = new JobMetrics(operations.byName(), CLOCK, System::nanoTime);
-        this.events = server.events(monitors(settings), micrometer);
+        this.events = server.events(createMonitors(settings), micrometer);
     }
 
     private static String storeName(Settings settings) {
@@ -99,7 +99,7 @@ public final class MonitoringSetup {
         return new NodeMonitoring("database", Optional::empty, Optional.empty(), List::of, CLOCK);
     }
 
-    private List<Consumer<IdempotencyEvent>> monitors(Settings settings) {
+    private List<Consumer<IdempotencyEvent>> createMonitors(Settings settings) {
         List<Consumer<IdempotencyEvent>> monitors = new ArrayList<>();
         monitors.add(ActivityLog::decided);
         settings.http().operatorsRole().ifPresent(role -> monitors.add(node));

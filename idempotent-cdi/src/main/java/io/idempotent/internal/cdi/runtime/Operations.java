@@ -124,7 +124,7 @@ public final class Operations {
      * Notes that a JAX-RS filter passes the HTTP requests for this resource method to the method's interceptor, which
      * reads the key from the arguments.
      */
-    public void offered(Method method) {
+    public void markOffered(Method method) {
         offered.add(method.getName());
     }
 
@@ -184,13 +184,13 @@ public final class Operations {
 
     private Operation resolve(BeanMethod asked) {
         List<Problem> problems = new ArrayList<>();
-        Definition definition = checked(asked, problems);
+        Definition definition = readAndCheck(asked, problems);
         reject(Problem.place(asked.method()), problems);
         Class<?> written = writtenClassOf(asked);
         if (lateClasses.add(written)) {
             application.checkLate(written, context.findings());
         }
-        return operationOf(asked, definition);
+        return createMethodOperation(asked, definition);
     }
 
     /**
@@ -201,9 +201,9 @@ public final class Operations {
         List<Problem> all = new ArrayList<>();
         for (BeanMethod method : idempotent) {
             List<Problem> problems = new ArrayList<>();
-            Definition definition = Modules.seeing(method.beanClass(), () -> checked(method, problems));
+            Definition definition = Modules.seeing(method.beanClass(), () -> readAndCheck(method, problems));
             if (problems.isEmpty()) {
-                methods.computeIfAbsent(method, absent -> operationOf(method, definition));
+                methods.computeIfAbsent(method, absent -> createMethodOperation(method, definition));
             }
             all.addAll(problems);
         }
@@ -216,15 +216,15 @@ public final class Operations {
         return all;
     }
 
-    private Definition checked(BeanMethod asked, List<Problem> problems) {
-        Definition definition = production.check((against, found) -> checked(asked, against, found), problems);
+    private Definition readAndCheck(BeanMethod asked, List<Problem> problems) {
+        Definition definition = production.check((against, found) -> readAndCheck(asked, against, found), problems);
         if (problems.isEmpty()) {
             problems.addAll(stores.require(definition, Problem.place(asked.method()), context.findings()));
         }
         return definition;
     }
 
-    private Definition checked(BeanMethod asked, DeploymentContext against, List<Problem> problems) {
+    private Definition readAndCheck(BeanMethod asked, DeploymentContext against, List<Problem> problems) {
         Method method = asked.method();
         String place = Problem.place(method);
         Binding annotation = Binding.find(method, asked.beanClass())
@@ -242,20 +242,20 @@ public final class Operations {
                 against.settings(),
                 problems);
         problems.addAll(MethodCheck.problems(asked, definition, against));
-        callerProblem(definition, place).ifPresent(problems::add);
+        checkCallerSource(definition, place).ifPresent(problems::add);
         return definition;
     }
 
-    private Operation operationOf(BeanMethod method, Definition definition) {
+    private Operation createMethodOperation(BeanMethod method, Definition definition) {
         routes.add(method, definition, context.findings());
-        Operation operation = operation(
+        Operation operation = createOperation(
                 definition,
-                outcomes(method, definition),
+                createOutcomeFormat(method, definition),
                 method.transaction(),
                 MethodCheck.keys(method, definition),
                 method.isAsync(),
                 method.transactionRules(settings.rollback()),
-                warningsOf(method, definition.name()));
+                getOrCreateWarnings(method, definition.name()));
         // An @Idempotent on a resource class does not apply to its helper methods. Such a method may have the same
         // operation name as a resource method, so it is not registered under that name.
         return method.isExemptFromClassAnnotation()
@@ -267,7 +267,7 @@ public final class Operations {
      * Returns the logger of a method. A JAX-RS filter resolves the method for its bean class, and the interceptor for the
      * container's generated subclass. Both must share the logger, or each would log what is meant to appear once.
      */
-    private Warnings warningsOf(BeanMethod method, String name) {
+    private Warnings getOrCreateWarnings(BeanMethod method, String name) {
         Class<?> written = writtenClassOf(method);
         List<String> classes =
                 List.of(written.getName(), method.method().getDeclaringClass().getName());
@@ -296,12 +296,12 @@ public final class Operations {
         Definition definition = production.check(
                 (against, found) -> {
                     Definition read = Definition.ofProgram(place, members, against.settings(), found);
-                    found.addAll(problems(new DefinitionCheck(place, against), read, result, boundary));
+                    found.addAll(findProblems(new DefinitionCheck(place, against), read, result, boundary));
                     return read;
                 },
                 problems);
         TransactionBoundary transaction = transaction(definition, boundary);
-        callerProblem(definition, place).ifPresent(problems::add);
+        checkCallerSource(definition, place).ifPresent(problems::add);
         TransactionRules rules = TransactionRules.ofProgram(members, transaction, settings.rollback());
         if (problems.isEmpty()) {
             problems.addAll(stores.require(definition, place, context.findings()));
@@ -312,9 +312,9 @@ public final class Operations {
         }
         reject(definition.name(), problems);
         return register(new DeployedOperation(
-                operation(
+                createOperation(
                         definition,
-                        outcomes(definition, result),
+                        createOutcomeFormat(definition, result),
                         transaction,
                         KeyTemplate.none(),
                         false,
@@ -328,7 +328,7 @@ public final class Operations {
         return boundary.orElse(definition.isDurable() ? TransactionBoundary.REQUIRED : TransactionBoundary.CALLERS);
     }
 
-    private static List<Problem> problems(
+    private static List<Problem> findProblems(
             DefinitionCheck check, Definition definition, Type result, Optional<TransactionBoundary> boundary) {
         TransactionBoundary transaction = transaction(definition, boundary);
         return check.claim(definition, transaction)
@@ -339,7 +339,7 @@ public final class Operations {
                 .problems();
     }
 
-    private Optional<Problem> callerProblem(Definition definition, String place) {
+    private Optional<Problem> checkCallerSource(Definition definition, String place) {
         // With the HTTP module, a JAX-RS filter may identify the caller, which no check can know in advance.
         return definition.includePrincipal()
                         && responses.isEmpty()
@@ -359,7 +359,7 @@ public final class Operations {
         }
     }
 
-    private Operation operation(
+    private Operation createOperation(
             Definition definition,
             OutcomeFormat outcomes,
             TransactionBoundary transaction,
@@ -392,8 +392,8 @@ public final class Operations {
         return operation;
     }
 
-    private OutcomeFormat outcomes(BeanMethod method, Definition definition) {
-        OutcomeFormat results = outcomes(definition, method.result());
+    private OutcomeFormat createOutcomeFormat(BeanMethod method, Definition definition) {
+        OutcomeFormat results = createOutcomeFormat(definition, method.result());
         if (responses.isEmpty() || !MethodCheck.replaysResponseByArguments(method, definition)) {
             return results;
         }
@@ -404,7 +404,7 @@ public final class Operations {
         return results.withResponses(new ResponseResults(format, settings.maxResult()), definition.replayStatuses());
     }
 
-    private OutcomeFormat outcomes(Definition definition, Type result) {
+    private OutcomeFormat createOutcomeFormat(Definition definition, Type result) {
         OutcomeFormat all = new OutcomeFormat(
                         definition.name(), codec, result, settings.maxResult(), definition.replayOn())
                 .tracedBy(trace)

@@ -61,7 +61,7 @@ public final class Secrets {
      */
     public Bytes secret(String name) {
         for (int i = 0; i < TRIES; i++) {
-            Optional<Bytes> secret = tried(store.acquire(reservation(name)));
+            Optional<Bytes> secret = readOrCreate(store.acquire(reservation(name)));
             if (secret.isPresent()) {
                 return secret.get();
             }
@@ -82,12 +82,12 @@ public final class Secrets {
                 new Reservation.Origin(Optional.empty(), SecretRecords.OPERATION, name));
     }
 
-    private Optional<Bytes> tried(Acquisition reply) {
+    private Optional<Bytes> readOrCreate(Acquisition reply) {
         if (reply instanceof Acquisition.Succeeded known) {
             return Optional.of(known.outcome());
         }
         if (reply instanceof Acquisition.Acquired acquired) {
-            return created(acquired.hold());
+            return createAndStore(acquired.hold());
         }
         if (reply instanceof Acquisition.Refused rejected) {
             throw unavailable(rejected.cause()
@@ -100,7 +100,7 @@ public final class Secrets {
      * Generates and stores a new secret. Returns empty unless the store confirms the write, because other nodes might
      * not get an unconfirmed secret. The caller then asks the store again.
      */
-    private Optional<Bytes> created(Hold hold) {
+    private Optional<Bytes> createAndStore(Hold hold) {
         byte[] secret = new byte[LENGTH];
         random.nextBytes(secret);
         Bytes content = Bytes.of(secret);

@@ -132,7 +132,9 @@ final class StartupReport {
                 .map(Datasource::name)
                 .map(name -> databases.getOrDefault(name, "a database that is not available yet at " + name.name()));
         Optional<String> other = stores.volatileStore()
-                .map(store -> store instanceof CircuitBreaker redis ? redis.server() + redisClient() : kind(store));
+                .map(store -> store instanceof CircuitBreaker redis
+                        ? redis.server() + describeRedisClient()
+                        : describeStore(store));
         Stream<String> all = settings.hasCustomStore()
                 ? Stream.concat(
                         Stream.of("a durable custom store"),
@@ -142,7 +144,7 @@ final class StartupReport {
     }
 
     /** Names the application's own client if the library uses it, and the settings that therefore have no effect. */
-    private String redisClient() {
+    private String describeRedisClient() {
         if (!stores.usesRedissonClientBean()) {
             return "";
         }
@@ -160,8 +162,8 @@ final class StartupReport {
                 .sorted(Comparator.comparing(DeployedOperation::name))
                 .map(each -> new Monitoring.Deployed(
                         each.name(),
-                        key(each),
-                        kind(each.operation().store()),
+                        describeKey(each),
+                        describeStore(each.operation().store()),
                         retention(each.operation().definition())))
                 .toList();
     }
@@ -171,7 +173,7 @@ final class StartupReport {
         return definition.followsSchedule() ? Duration.ZERO : definition.retention();
     }
 
-    private String kind(IdempotencyStore store) {
+    private String describeStore(IdempotencyStore store) {
         for (Datasource each : stores.datasources().all()) {
             if (each.databases().store().equals(store)) {
                 return each.name().isDefault()
@@ -185,7 +187,7 @@ final class StartupReport {
         return stores.memory().isPresent() ? "memory" : "custom";
     }
 
-    private String key(DeployedOperation deployed) {
+    private String describeKey(DeployedOperation deployed) {
         Definition definition = deployed.operation().definition();
         String header =
                 "header " + definition.keyHeader().orElse(settings.http().keyHeader());
@@ -196,12 +198,12 @@ final class StartupReport {
             case PARAM, OPTIONAL_PARAM ->
                 (definition.type() == KeyType.OPTIONAL_PARAM ? "optional " : "")
                         + deployed.method()
-                                .map(method -> expressions(definition, method.method()))
+                                .map(method -> describeExpressions(definition, method.method()))
                                 .orElse("passed by the caller");
         };
     }
 
-    private static String expressions(Definition definition, Method method) {
+    private static String describeExpressions(Definition definition, Method method) {
         List<String> parts = new ArrayList<>(definition.key());
         for (Parameter parameter : method.getParameters()) {
             if (parameter.isAnnotationPresent(IdempotencyKey.class)) {

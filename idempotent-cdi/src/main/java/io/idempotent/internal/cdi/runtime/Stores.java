@@ -109,18 +109,20 @@ public final class Stores {
         isPerTenant = server.has(TenantDatabases.class);
         check = new DatasourceCheck(ServerTransactions.exist(server), isPerTenant);
         sharesTestDatabase = server.has(SharedTestDatabase.class);
-        Set<DatasourceName> named = namedBy(methods);
+        Set<DatasourceName> named = findNamedBy(methods);
         wantsDatabase = settings.hasDurableStore() || !named.isEmpty();
         custom = settings.hasCustomStore() ? StoreBeanCheck.customStore(server, settings, problems) : Optional.empty();
-        memory = settings.isInMemory() ? Optional.of(inMemory()) : Optional.empty();
-        backend = memory.isPresent() ? Optional.empty() : backend();
-        redis = backend.map(this::withCircuitBreaker);
+        memory = settings.isInMemory() ? Optional.of(createMemoryStore()) : Optional.empty();
+        backend = memory.isPresent() ? Optional.empty() : chooseRedisBackend();
+        redis = backend.map(this::startCircuitBreaker);
 
-        factory = new DatabaseFactory(settings, backend.map(any -> this::tiered), isPerTenant);
+        factory = new DatabaseFactory(settings, backend.map(any -> this::createTieredStore), isPerTenant);
         datasources = new Datasources(
-                Stream.concat(usableDatasource().map(name -> new DatasourceName(name, true)).stream(), named.stream())
+                Stream.concat(
+                                checkDefaultDatasource().map(name -> new DatasourceName(name, true)).stream(),
+                                named.stream())
                         .toList(),
-                this::databasesOf);
+                this::createDatabases);
         factory.whenOpen(datasources::opened);
         databases = datasources.ofSetting().map(Datasource::databases);
         problems.addAll(datasources.problems());
@@ -133,11 +135,11 @@ public final class Stores {
     }
 
     /** Returns the datasources that the methods name. An operation that cannot use its datasource is a problem. */
-    private Set<DatasourceName> namedBy(List<BeanMethod> methods) {
+    private Set<DatasourceName> findNamedBy(List<BeanMethod> methods) {
         Set<DatasourceName> names = new TreeSet<>(Comparator.comparing(DatasourceName::name));
         for (BeanMethod method : methods) {
-            Optional<Definition> definition = Modules.seeing(method.beanClass(), () -> definitionOf(method));
-            Optional<DatasourceName> name = definition.flatMap(known -> namedBy(known));
+            Optional<Definition> definition = Modules.seeing(method.beanClass(), () -> readDefinition(method));
+            Optional<DatasourceName> name = definition.flatMap(known -> findNamedBy(known));
             if (name.isEmpty()) {
                 continue;
             }
@@ -151,7 +153,7 @@ public final class Stores {
         return names;
     }
 
-    private Optional<Definition> definitionOf(BeanMethod method) {
+    private Optional<Definition> readDefinition(BeanMethod method) {
         // The problems of the definition are reported when its operation is created.
         List<Problem> ignored = new ArrayList<>();
         return Binding.find(method.method(), method.beanClass())
@@ -165,7 +167,7 @@ public final class Stores {
     }
 
     /** Returns the datasource of an operation, unless it uses {@code idempotent.datasource} or no database. */
-    private Optional<DatasourceName> namedBy(Definition definition) {
+    private Optional<DatasourceName> findNamedBy(Definition definition) {
         return definition
                 .datasource()
                 .filter(any -> settings.store() == Settings.StoreMode.AUTO && !sharesTestDatabase)
@@ -183,7 +185,7 @@ public final class Stores {
      * known at startup is opened now.
      */
     List<Problem> require(Definition definition, String place, Findings findings) {
-        Optional<DatasourceName> named = namedBy(definition);
+        Optional<DatasourceName> named = findNamedBy(definition);
         if (named.isPresent()) {
             List<Problem> unsupported = check.problems(definition, named.get(), place);
             return unsupported.isEmpty() ? datasources.require(named.get()) : unsupported;
@@ -296,7 +298,7 @@ public final class Stores {
         if (custom.isPresent()) {
             return custom.get();
         }
-        Datasource datasource = namedBy(definition)
+        Datasource datasource = findNamedBy(definition)
                 .map(datasources::find)
                 .orElseGet(datasources::ofSetting)
                 .orElseThrow();
@@ -304,7 +306,7 @@ public final class Stores {
         return datasource.databases().store();
     }
 
-    private static MemoryStore inMemory() {
+    private static MemoryStore createMemoryStore() {
         Warnings.log(new Problem(
                 Message.MEMORY_STORE,
                 "idempotent.store=memory",
@@ -313,13 +315,13 @@ public final class Stores {
         return new MemoryStore(System::nanoTime);
     }
 
-    private Optional<String> usableDatasource() {
+    private Optional<String> checkDefaultDatasource() {
         if (settings.hasCustomStore()) {
             // A datasource fails the deployment, and must not get the library's tables before that.
             return Optional.empty();
         }
         if (settings.datasource().isPresent() && !ServerTransactions.exist(server)) {
-            problem(
+            reportProblem(
                     Message.UNUSABLE_DATASOURCE,
                     "idempotent.datasource",
                     "this server has no Jakarta Transactions, which durable operations need; use a server that has"
@@ -330,7 +332,7 @@ public final class Stores {
         return settings.datasource();
     }
 
-    private Databases databasesOf(DatasourceName name, OneDatabase.Peers peers) {
+    private Databases createDatabases(DatasourceName name, OneDatabase.Peers peers) {
         String datasource = name.name();
         if (isPerTenant) {
             return new DatabasePerTenant(
@@ -346,7 +348,7 @@ public final class Stores {
                 System::nanoTime);
     }
 
-    private IdempotencyStore tiered(SqlStore sqlStore, Digest identity) {
+    private IdempotencyStore createTieredStore(SqlStore sqlStore, Digest identity) {
         RedisStore cache = backend.orElseThrow()
                 .store()
                 .inFrontOf(identity, settings.redis().maxDurableTimeout());
@@ -358,11 +360,11 @@ public final class Stores {
                 System::nanoTime);
     }
 
-    private Optional<RedisBackend> backend() {
+    private Optional<RedisBackend> chooseRedisBackend() {
         Settings.Redis wanted = settings.redis();
         if (!RedissonVersion.isPresent()) {
             if (wanted.isConfigured()) {
-                problem(
+                reportProblem(
                         Message.NO_REDISSON,
                         "idempotent.redis",
                         "Redisson is not on the class path; add org.redisson:redisson to the application");
@@ -377,13 +379,13 @@ public final class Stores {
             return Optional.of(RedisBackend.ofApplication(server, wanted));
         }
         if (!wanted.isConfigured() && RedissonVersion.hasClientBean(server)) {
-            problem(
+            reportProblem(
                     Message.SEVERAL_REDISSON_CLIENTS,
                     "idempotent.redis",
                     "there are several RedissonClient beans; give exactly one the qualifier @Default, or set"
                             + " idempotent.redis.address");
         }
-        return built();
+        return buildRedisBackend();
     }
 
     /**
@@ -406,7 +408,7 @@ public final class Stores {
         }
     }
 
-    private CircuitBreaker withCircuitBreaker(RedisBackend backend) {
+    private CircuitBreaker startCircuitBreaker(RedisBackend backend) {
         RedisProbe probe = backend.probe();
         CircuitBreaker redis = new CircuitBreaker(backend.store(), probe.server(), Duration.ofSeconds(1), probe::ask);
         resources.add(redis);
@@ -416,12 +418,12 @@ public final class Stores {
         // Redis, and the circuit breaker has already logged the cause.
         if (!wantsDatabase) {
             probe.misconfiguration()
-                    .ifPresent(text -> problem(Message.REDIS_CLUSTER_AS_SINGLE_SERVER, "idempotent.redis", text));
+                    .ifPresent(text -> reportProblem(Message.REDIS_CLUSTER_AS_SINGLE_SERVER, "idempotent.redis", text));
         }
         return redis;
     }
 
-    private Optional<RedisBackend> built() {
+    private Optional<RedisBackend> buildRedisBackend() {
         if (!settings.redis().isConfigured()) {
             return Optional.empty();
         }
@@ -429,12 +431,12 @@ public final class Stores {
             return Optional.of(
                     RedisBackend.built(settings.redis(), settings.deprecated().redisConnections()));
         } catch (IllegalArgumentException unusable) {
-            problem(Message.UNUSABLE_REDIS, "idempotent.redis", String.valueOf(unusable.getMessage()));
+            reportProblem(Message.UNUSABLE_REDIS, "idempotent.redis", String.valueOf(unusable.getMessage()));
             return Optional.empty();
         }
     }
 
-    private void problem(Message message, String place, String text) {
+    private void reportProblem(Message message, String place, String text) {
         problems.add(new Problem(message, place, text));
     }
 }

@@ -92,15 +92,15 @@ public final class ChildKeys {
         }
         String key = DigestEncoder.childKey(hold.digest(), name);
         if (store.isPresent()) {
-            if (!accept(earlier.flatMap(use -> use.of(shortened(key))))) {
+            if (!accept(earlier.flatMap(use -> use.of(shorten(key))))) {
                 throw new KeyReusedException(call.operation().name());
             }
-            used.add(shortened(key));
+            used.add(shorten(key));
         }
         return key;
     }
 
-    private static long shortened(String childKey) {
+    private static long shorten(String childKey) {
         return HexFormat.fromHexDigitsToLong(childKey, 0, 2 * Long.BYTES);
     }
 
@@ -156,7 +156,7 @@ public final class ChildKeys {
         List<String> declared = call.definition().childKeys();
         boolean hasUsedAll = !declared.isEmpty()
                 && declared.stream()
-                        .allMatch(name -> used.contains(shortened(DigestEncoder.childKey(hold.digest(), name))));
+                        .allMatch(name -> used.contains(shorten(DigestEncoder.childKey(hold.digest(), name))));
         return hasUsedAll ? Stream.of(OptionalLong.empty()) : used.stream().map(OptionalLong::of);
     }
 }

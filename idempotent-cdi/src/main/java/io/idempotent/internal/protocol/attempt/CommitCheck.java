@@ -107,7 +107,7 @@ public final class CommitCheck {
             return;
         }
         Transition reply = last.attempt().state().transaction().endedAs(Transaction.End.COMMITTED)
-                ? OutcomeRecorder.uninterrupted(last.query())
+                ? OutcomeRecorder.runUninterrupted(last.query())
                 : Transition.APPLIED;
         boolean isConfirmed = reply == Transition.APPLIED;
         attempts.forEach(attempt -> recorder.report(attempt, state -> isConfirmed ? state : state.commitUnconfirmed()));

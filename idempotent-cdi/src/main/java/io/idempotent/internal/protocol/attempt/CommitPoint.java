@@ -59,18 +59,18 @@ public final class CommitPoint {
         }
         Optional<Transaction> transaction = transactions.get();
         if (state.key() == Ownership.CLAIMED) {
-            return aroundClaimed(attempt, transaction, rest);
+            return runClaimed(attempt, transaction, rest);
         }
         if (transaction.isEmpty()) {
             attempt.report(AttemptState::runsWithoutTransaction);
-            return around(attempt, () -> leftOpen(attempt), rest);
+            return runAndComplete(attempt, () -> followOpenTransaction(attempt), rest);
         }
         if (!transaction.get().isActive()) {
             throw lost(attempt.operationName());
         }
         recorder.follow(attempt, transaction.get(), state.scopeOf(transaction.get()));
         try {
-            return around(attempt, () -> transaction, rest);
+            return runAndComplete(attempt, () -> transaction, rest);
         } finally {
             if (transactions.get().isEmpty()) {
                 stopRenewingIfSuspended(attempt);
@@ -82,7 +82,7 @@ public final class CommitPoint {
      * Returns the transaction that the method has begun and left open, if any. The attempt then waits until other code
      * ends that transaction, because it contains the method's writes.
      */
-    private Optional<Transaction> leftOpen(Attempt attempt) {
+    private Optional<Transaction> followOpenTransaction(Attempt attempt) {
         Optional<Transaction> open = transactions.get();
         open.filter(Transaction::isActive).ifPresent(found -> recorder.follow(attempt, found, Scope.SHARED));
         return open;
@@ -108,7 +108,7 @@ public final class CommitPoint {
      * Runs the rest of a call that has claimed its key. It first checks that the claiming transaction is still the
      * current one, since another interceptor may have suspended or ended it.
      */
-    private static @Nullable Object aroundClaimed(
+    private static @Nullable Object runClaimed(
             Attempt attempt, Optional<Transaction> transaction, Callable<? extends @Nullable Object> rest)
             throws Exception {
         Transaction claiming = transaction
@@ -118,7 +118,7 @@ public final class CommitPoint {
         attempt.report(state -> state.transaction() instanceof TransactionState.Active
                 ? state.runsIn(claiming, state.scopeOf(claiming))
                 : state);
-        return around(attempt, () -> transaction, rest);
+        return runAndComplete(attempt, () -> transaction, rest);
     }
 
     /**
@@ -188,21 +188,21 @@ public final class CommitPoint {
                 null);
     }
 
-    private static @Nullable Object around(
+    private static @Nullable Object runAndComplete(
             Attempt attempt, Supplier<Optional<Transaction>> transaction, Callable<? extends @Nullable Object> rest)
             throws Exception {
         Object result;
         try {
             result = rest.call();
         } catch (Throwable failure) {
-            transaction.get().ifPresent(found -> threw(attempt, found, failure));
+            transaction.get().ifPresent(found -> completeAfterFailure(attempt, found, failure));
             throw failure;
         }
-        transaction.get().ifPresent(found -> returned(attempt, found, result));
+        transaction.get().ifPresent(found -> completeAfterReturn(attempt, found, result));
         return result;
     }
 
-    private static void returned(Attempt attempt, Transaction transaction, @Nullable Object result) {
+    private static void completeAfterReturn(Attempt attempt, Transaction transaction, @Nullable Object result) {
         CallState.Returned exit = attempt.returned(result);
         boolean canCommit = transaction.isActive();
         boolean isOwnResult = attempt.report(AttemptState::methodSkipped).method() instanceof MethodState.Returned;
@@ -228,7 +228,7 @@ public final class CommitPoint {
      * Handles the commit point after the method has thrown. A failure here marks the transaction for rollback, and is
      * added to the method's exception as suppressed.
      */
-    private static void threw(Attempt attempt, Transaction transaction, Throwable failure) {
+    private static void completeAfterFailure(Attempt attempt, Transaction transaction, Throwable failure) {
         try {
             CallState.Threw exit = attempt.threw(failure);
             boolean canCommit = transaction.isActive();

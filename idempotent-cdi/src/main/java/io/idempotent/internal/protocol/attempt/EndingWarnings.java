@@ -38,12 +38,12 @@ final class EndingWarnings {
         switch (finished.last().action()) {
             case COMPLETE, CONFIRM, CONFIRM_CLAIM -> {
                 if (attempt.completion().equals(Optional.of(Completion.FREE))) {
-                    released(attempt, state);
+                    warnOfReleasedKey(attempt, state);
                 } else {
-                    stored(attempt, state);
+                    warnOfStoredOutcome(attempt, state);
                 }
             }
-            case RELEASE, REVOKE, DISCARD_CLAIM, LET_EXPIRE -> released(attempt, state);
+            case RELEASE, REVOKE, DISCARD_CLAIM, LET_EXPIRE -> warnOfReleasedKey(attempt, state);
             default -> {
                 // The key is in doubt: the application's reconciler will find out whether the call took effect, so no
                 // warning is needed.
@@ -51,7 +51,7 @@ final class EndingWarnings {
         }
     }
 
-    private static void stored(Attempt attempt, AttemptState state) {
+    private static void warnOfStoredOutcome(Attempt attempt, AttemptState state) {
         if (CompletionPolicy.status(state) == PendingAnswer.Kind.ERROR
                 && attempt.policy().onErrorStatus() != OnErrorStatus.COMMIT) {
             attempt.warnings()
@@ -73,7 +73,7 @@ final class EndingWarnings {
         }
     }
 
-    private static void released(Attempt attempt, AttemptState state) {
+    private static void warnOfReleasedKey(Attempt attempt, AttemptState state) {
         if (state.call() instanceof CallState.Threw threw && threw.failure() instanceof AlreadySucceededException) {
             attempt.warnings()
                     .once(

@@ -99,7 +99,7 @@ public final class GuardedTransaction {
         boolean isFirst = claims.isEmpty();
         claims.add(attempt);
         if (isFirst) {
-            transaction.onEnd(end -> ended(end, ends, unreleased));
+            transaction.onEnd(end -> cleanUpAfterEnd(end, ends, unreleased));
         }
     }
 
@@ -145,7 +145,7 @@ public final class GuardedTransaction {
         return guard.hasProvisional(holds);
     }
 
-    private void ended(Transaction.End end, PendingEnds ends, UnreleasedKeys unreleased) {
+    private void cleanUpAfterEnd(Transaction.End end, PendingEnds ends, UnreleasedKeys unreleased) {
         if (end == Transaction.End.COMMITTED
                 && claims.stream().allMatch(claim -> claim.completion().isPresent())) {
             return;
@@ -160,13 +160,13 @@ public final class GuardedTransaction {
     }
 
     private void releaseProvisional(UnreleasedKeys unreleased) {
-        if (guard.releaseProvisional(claims.stream().map(this::cleanup).toList())
+        if (guard.releaseProvisional(claims.stream().map(this::prepareCleanup).toList())
                 .isUnavailable()) {
-            claims.forEach(claim -> releaseLater(guard, claim, List.of(cleanup(claim)), unreleased));
+            claims.forEach(claim -> releaseLater(guard, claim, List.of(prepareCleanup(claim)), unreleased));
         }
     }
 
-    private Cleanup cleanup(Attempt claim) {
+    private Cleanup prepareCleanup(Attempt claim) {
         Warnings warnings = claim.warnings();
         if (isDeferred(claim) && claim.completion().flatMap(Completion::outcome).isPresent()) {
             // DDL has committed a part of the batch. It is unknown whether this item's writes were in that part, so its

@@ -55,7 +55,7 @@ public final class MethodRuns {
         try {
             return method.call();
         } catch (Throwable failure) {
-            threw(attempt, failure);
+            reportFailure(attempt, failure);
             throw failure;
         } finally {
             if (!attempt.state().isInProgress()) {
@@ -84,7 +84,7 @@ public final class MethodRuns {
             if (failure == null) {
                 attempt.report(state -> state.methodReturned(result, false));
             } else {
-                threw(attempt, failure);
+                reportFailure(attempt, failure);
             }
         });
     }
@@ -112,7 +112,7 @@ public final class MethodRuns {
         return next;
     }
 
-    private static void threw(Attempt attempt, Throwable failure) {
+    private static void reportFailure(Attempt attempt, Throwable failure) {
         boolean timedOut = attempt.locksKeyAfterTimeout() && TimeoutClassifier.mayStillRun(failure);
         attempt.report(state -> state.methodThrew(timedOut));
     }

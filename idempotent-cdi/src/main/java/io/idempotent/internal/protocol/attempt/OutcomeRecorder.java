@@ -100,7 +100,7 @@ public final class OutcomeRecorder {
         attempt.report(state -> state.runsIn(transaction, scope));
         // Register for the end of the transaction first, so that the attempt still ends if one of the following
         // statements throws.
-        transaction.onEnd(end -> transactionEnded(attempt, transaction, end));
+        transaction.onEnd(end -> recordTransactionEnd(attempt, transaction, end));
         transaction.put(attempt.call().digest(), attempt);
         if (attempt.state().key() == AttemptState.Ownership.CLAIMED
                 && attempt.call().definition().whenSucceeded() != WhenSucceeded.RUN_AGAIN) {
@@ -115,7 +115,7 @@ public final class OutcomeRecorder {
     public void followStart(Attempt attempt, Transaction transaction) {
         attempt.report(state -> state.startsIn(transaction, state.scopeOf(transaction)));
         transaction.onEnd(end -> {
-            transactionEnded(attempt, transaction, end);
+            recordTransactionEnd(attempt, transaction, end);
             EndingWarnings.log(attempt);
         });
         transaction.put(attempt.call().digest(), attempt);
@@ -136,7 +136,7 @@ public final class OutcomeRecorder {
      * Reports to the attempt that its transaction has ended. The transaction manager calls this method, on any thread.
      * If the attempt ends here, the idempotent call has already returned, so a failure can only be logged.
      */
-    private void transactionEnded(Attempt attempt, Transaction transaction, End end) {
+    private void recordTransactionEnd(Attempt attempt, Transaction transaction, End end) {
         if (end == End.COMMITTED
                 && attempt.commitCheck()
                         .filter(check -> check.holdsBack(attempt))
@@ -206,7 +206,7 @@ public final class OutcomeRecorder {
                 case SERIALIZE -> decision = serialize(attempt);
                 default -> {
                     renewals.remove(attempt);
-                    Transition sent = uninterrupted(() -> send(attempt, action));
+                    Transition sent = runUninterrupted(() -> send(attempt, action));
                     unreleased.replied(
                             attempt,
                             action,
@@ -245,7 +245,7 @@ public final class OutcomeRecorder {
      * afterwards. A server that stops interrupts its workers, and a connection pool would give such a thread no
      * connection.
      */
-    static Transition uninterrupted(Supplier<Transition> step) {
+    static Transition runUninterrupted(Supplier<Transition> step) {
         boolean wasInterrupted = Thread.interrupted();
         try {
             return step.get();
@@ -280,9 +280,10 @@ public final class OutcomeRecorder {
             }
             case RELEASE -> warnIfUnavailable(attempt, store.release(hold), "released; it is released");
             case REVOKE -> store.revoke(hold);
-            case DOUBT -> doubt(attempt, Doubt.FAILED, Duration.ZERO);
+            case DOUBT -> markInDoubt(attempt, Doubt.FAILED, Duration.ZERO);
             case DOUBT_AFTER_LEASE ->
-                doubt(attempt, Doubt.ABANDONED, attempt.call().definition().lease());
+                markInDoubt(
+                        attempt, Doubt.ABANDONED, attempt.call().definition().lease());
             case LET_EXPIRE -> letExpire(attempt);
             case WAIT, SERIALIZE, FINISH, AMEND -> throw new IllegalArgumentException(action + " has no reply");
         };
@@ -353,8 +354,8 @@ public final class OutcomeRecorder {
         return completion
                 .outcome()
                 .filter(OutcomeWithResponse::isExact)
-                .map(outcome ->
-                        amended(attempt, completion, plain -> attempt.outcomes().sent(plain, content)))
+                .map(outcome -> amendCompletion(
+                        attempt, completion, plain -> attempt.outcomes().sent(plain, content)))
                 .orElseGet(() -> attempt.call().answered(content));
     }
 
@@ -371,15 +372,15 @@ public final class OutcomeRecorder {
         boolean isWaitOver = attempt.state().response() instanceof ResponseState.Sent
                 || (OutcomeWithResponse.isExact(outcome)
                         && attempt.awaitedResponse().hasEnded());
-        return isWaitOver ? amended(attempt, completion, OutcomeWithResponse::unsent) : completion;
+        return isWaitOver ? amendCompletion(attempt, completion, OutcomeWithResponse::unsent) : completion;
     }
 
-    private static Completion amended(Attempt attempt, Completion completion, UnaryOperator<Bytes> change) {
+    private static Completion amendCompletion(Attempt attempt, Completion completion, UnaryOperator<Bytes> change) {
         Bytes outcome = attempt.call().amended(completion.outcome().orElseThrow(), change);
         return Completion.keep(outcome, completion.retention(), completion.failure());
     }
 
-    private static Transition doubt(Attempt attempt, Doubt reason, Duration askAfter) {
+    private static Transition markInDoubt(Attempt attempt, Doubt reason, Duration askAfter) {
         return warnIfUnavailable(
                 attempt, attempt.store().doubt(attempt.hold(), reason, askAfter), "put in doubt; it is in doubt");
     }

@@ -49,7 +49,7 @@ final class OutcomeSerializer {
             return new ResultState.Serialized(
                     exit instanceof CallState.Threw threw
                             ? failure(attempt, threw)
-                            : resultOrGone(attempt, ((CallState.Returned) exit).result()));
+                            : serializeIfStorable(attempt, ((CallState.Returned) exit).result()));
         } catch (RuntimeException unstorable) {
             return new ResultState.Unstorable(unstorable);
         }
@@ -59,7 +59,7 @@ final class OutcomeSerializer {
      * Serializes the result. If that fails, returns an outcome that means "succeeded, but no result is available". The
      * method has had its effect, so a retry must not run it again.
      */
-    private static StoreEntry resultOrGone(Attempt attempt, @Nullable Object result) {
+    private static StoreEntry serializeIfStorable(Attempt attempt, @Nullable Object result) {
         try {
             return result(attempt, result);
         } catch (ResultNotStorableException unstorable) {

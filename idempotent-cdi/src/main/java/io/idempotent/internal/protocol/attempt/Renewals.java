@@ -150,9 +150,9 @@ public final class Renewals implements AutoCloseable {
             }
         }
         underWay.values().removeIf(BooleanSupplier::getAsBoolean);
-        dueByStore().forEach((store, due) -> {
+        groupDueByStore().forEach((store, due) -> {
             if (!underWay.containsKey(store)) {
-                request(store, due);
+                requestRenewals(store, due);
             }
         });
         afterRound.forEach(Runnable::run);
@@ -173,7 +173,7 @@ public final class Renewals implements AutoCloseable {
      * due leases are included, because renewing many leases at once costs little more than renewing a few. Attempts
      * that began at about the same time are then renewed together from that point on.
      */
-    private IdentityHashMap<IdempotencyStore, List<Attempt>> dueByStore() {
+    private IdentityHashMap<IdempotencyStore, List<Attempt>> groupDueByStore() {
         IdentityHashMap<IdempotencyStore, List<Attempt>> due = running.stream()
                 .filter(Attempt::renewalIsNearlyDue)
                 .collect(Collectors.groupingBy(Attempt::store, IdentityHashMap::new, Collectors.toList()));
@@ -181,7 +181,7 @@ public final class Renewals implements AutoCloseable {
         return due;
     }
 
-    private void request(IdempotencyStore store, List<Attempt> attempts) {
+    private void requestRenewals(IdempotencyStore store, List<Attempt> attempts) {
         // Read the time before anything is sent, because the store may start the new lease at any later moment.
         long askedAt = ticker.getAsLong();
         List<Renewal> renewals =

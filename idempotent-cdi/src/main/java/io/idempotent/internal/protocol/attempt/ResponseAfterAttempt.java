@@ -49,19 +49,19 @@ public final class ResponseAfterAttempt implements PendingAnswer {
             boolean isLost = attempt.awaitedResponse().end(() -> !amend(response));
             if (isLost
                     && response.isPresent()
-                    && stored().filter(OutcomeWithResponse::isStoredIn).isPresent()) {
+                    && storedOutcome().filter(OutcomeWithResponse::isStoredIn).isPresent()) {
                 attempt.awaitedResponse().warnUnlessRetried();
             }
         });
     }
 
-    private Optional<Bytes> stored() {
+    private Optional<Bytes> storedOutcome() {
         return attempt.completion().flatMap(Completion::outcome);
     }
 
     /** Adds the response to the stored outcome. Returns false if the record needed this update but did not get it. */
     private boolean amend(Optional<Bytes> response) {
-        Optional<Bytes> stored = stored();
+        Optional<Bytes> stored = storedOutcome();
         if (isReported.getAndSet(true) || stored.isEmpty()) {
             return true;
         }

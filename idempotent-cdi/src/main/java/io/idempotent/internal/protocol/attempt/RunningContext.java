@@ -21,24 +21,24 @@ public record RunningContext(Supplier<Optional<Attempt>> attempt, Supplier<Optio
         return attempt.get().isPresent();
     }
 
-    private Attempt present() {
+    private Attempt requireAttempt() {
         return attempt.get()
                 .orElseThrow(() -> new IllegalStateException("No @Idempotent method runs on this thread with a key"));
     }
 
     @Override
     public String operation() {
-        return present().call().operation().name();
+        return requireAttempt().call().operation().name();
     }
 
     @Override
     public boolean isOwner() {
-        return present().isOwner();
+        return requireAttempt().isOwner();
     }
 
     @Override
     public OptionalLong fence() {
-        return present().fence();
+        return requireAttempt().fence();
     }
 
     @Override
@@ -46,18 +46,18 @@ public record RunningContext(Supplier<Optional<Attempt>> attempt, Supplier<Optio
         if (name.isBlank()) {
             throw new IllegalArgumentException("A child key needs a name that is not blank");
         }
-        return present().childKey(name);
+        return requireAttempt().childKey(name);
     }
 
     @Override
     public void markNotDone() {
-        keylessNotDone.get().orElseGet(() -> present()::markNotDone).run();
+        keylessNotDone.get().orElseGet(() -> requireAttempt()::markNotDone).run();
     }
 
     @Override
     public IdempotencyContext capture() {
         Optional<Runnable> keyless = keylessNotDone.get();
-        Optional<Attempt> captured = keyless.isPresent() ? attempt.get() : Optional.of(present());
+        Optional<Attempt> captured = keyless.isPresent() ? attempt.get() : Optional.of(requireAttempt());
         return new RunningContext(() -> captured, () -> keyless);
     }
 }

@@ -72,12 +72,12 @@ final class StageGuard {
         Mode mode = modes.get(operation);
         Object watched = List.of(this, guard);
         if (mode == Mode.ASKS_DRIVER) {
-            enlisting(attempt, transaction, guard::preventSilentRollback);
+            runEnlistingCheck(attempt, transaction, guard::preventSilentRollback);
         } else if (mode == Mode.ASKS_SERVER && transaction.get(watched).isEmpty()) {
             transaction.put(watched, true);
             transaction.beforeCommit(() -> {
                 if (transaction.isActive() && !serverRulesOutAbort(guard)) {
-                    enlisting(attempt, transaction, () -> askDriverAtCommit(attempt, guard));
+                    runEnlistingCheck(attempt, transaction, () -> askDriverAtCommit(attempt, guard));
                 }
             });
         }
@@ -108,7 +108,7 @@ final class StageGuard {
         modes.replace(attempt.operationName(), Mode.ASKS_SERVER, Mode.ASKS_DRIVER);
     }
 
-    private void enlisting(Attempt attempt, Transaction transaction, Runnable check) {
+    private void runEnlistingCheck(Attempt attempt, Transaction transaction, Runnable check) {
         try {
             check.run();
         } catch (MisconfiguredStoreException secondDatasource) {

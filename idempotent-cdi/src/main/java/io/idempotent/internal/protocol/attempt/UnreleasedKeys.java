@@ -56,7 +56,8 @@ public final class UnreleasedKeys {
      * for the action that unlocks the key, or the action was to let the lease expire.
      */
     public void replied(Attempt attempt, Action action, Transition reply) {
-        Optional<Supplier<Transition>> step = reply.isUnavailable() ? unlocking(attempt, action) : Optional.empty();
+        Optional<Supplier<Transition>> step =
+                reply.isUnavailable() ? chooseUnlockStep(attempt, action) : Optional.empty();
         if (step.isPresent() || action == Action.LET_EXPIRE) {
             add(attempt, step, attempt.call().definition().lease());
         }
@@ -71,7 +72,7 @@ public final class UnreleasedKeys {
      * Returns a function that repeats an action for which the store was unavailable, or empty if the action is not
      * retried. The function does not refer to the attempt's result or exception, so these can be garbage collected.
      */
-    private static Optional<Supplier<Transition>> unlocking(Attempt attempt, Action action) {
+    private static Optional<Supplier<Transition>> chooseUnlockStep(Attempt attempt, Action action) {
         IdempotencyStore store = attempt.store();
         Hold hold = attempt.hold();
         ChildKeys childKeys = attempt.childKeys();

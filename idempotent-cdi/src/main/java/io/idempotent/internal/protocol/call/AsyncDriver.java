@@ -191,19 +191,19 @@ public final class AsyncDriver extends CallDriver {
             Runnable end =
                     () -> threw(attempt, failure, () -> recorder.report(attempt, state -> state.failedToStart(exit)));
             if (loop.isPresent()) {
-                return failedAfter(end, failure, loop.get());
+                return endAndFail(end, failure, loop.get());
             }
             end.run();
             throw failure;
         }
         if (stage instanceof CompletionStage<?> started) {
             return loop.isPresent()
-                    ? loop.get().resume(recorded(attempt, started, false))
-                    : recorded(attempt, started, true);
+                    ? loop.get().resume(recordOnCompletion(attempt, started, false))
+                    : recordOnCompletion(attempt, started, true);
         }
         Runnable end = () -> recorder.report(attempt, state -> state.exited(new CallState.Detached()));
         if (loop.isPresent()) {
-            return failedAfter(end, new NullPointerException(RETURNED_NULL), loop.get());
+            return endAndFail(end, new NullPointerException(RETURNED_NULL), loop.get());
         }
         end.run();
         throw new NullPointerException(RETURNED_NULL);
@@ -213,7 +213,7 @@ public final class AsyncDriver extends CallDriver {
      * Records the end of the attempt in the background, and returns a stage that fails afterwards. A caller on an event
      * loop must not wait for the store, so it gets this stage in place of an exception.
      */
-    private CompletionStage<@Nullable Object> failedAfter(Runnable end, Throwable failure, CallersLoop loop) {
+    private CompletionStage<@Nullable Object> endAndFail(Runnable end, Throwable failure, CallersLoop loop) {
         CompletableFuture<@Nullable Object> callers = new CompletableFuture<>();
         handOff(() -> {
             try {
@@ -231,7 +231,7 @@ public final class AsyncDriver extends CallDriver {
      *
      * @param mayBlock whether the calling thread may wait for a store
      */
-    private CompletableFuture<@Nullable Object> recorded(
+    private CompletableFuture<@Nullable Object> recordOnCompletion(
             Attempt attempt, CompletionStage<? extends @Nullable Object> stage, boolean mayBlock) {
         CompletableFuture<@Nullable Object> callers = new CompletableFuture<>();
         Thread caller = Thread.currentThread();

@@ -38,7 +38,7 @@ final class AttemptStarter {
      * Begins an attempt that has reserved its key, and starts to renew its lease. If the call must not run after all,
      * this method releases the key and throws the rejection.
      */
-    Attempt reserved(Call call, Acquisition.Acquired reply, long askedAt) {
+    Attempt beginReserved(Call call, Acquisition.Acquired reply, long askedAt) {
         Attempt attempt =
                 new Attempt(call, reply.hold(), ticker, askedAt + reply.waited().toNanos());
         if (!attempt.isOwner()) {
@@ -71,7 +71,7 @@ final class AttemptStarter {
     }
 
     /** Begins an attempt that has claimed its key in the caller's transaction, and so ends with that transaction. */
-    Attempt claimed(Call call, Acquisition.Acquired reply, Transaction transaction, long askedAt) {
+    Attempt beginClaimed(Call call, Acquisition.Acquired reply, Transaction transaction, long askedAt) {
         Attempt attempt = new Attempt(call, reply.hold(), ticker, askedAt);
         attempt.report(AttemptState::claimed);
         recorder.follow(attempt, transaction, TransactionState.Scope.SHARED);

@@ -203,7 +203,7 @@ public final class BatchDriver {
             List<Integer> ran = new ArrayList<>();
             for (Item item : items) {
                 current.set(OptionalInt.of(item.index()));
-                Optional<Gate.Decision> decision = decisionOn(item.call());
+                Optional<Gate.Decision> decision = decideOn(item.call());
                 if (decision.isPresent()) {
                     phase.set(Phase.RUNNING);
                     proceed(decision.get(), item.work(), completion);
@@ -260,7 +260,7 @@ public final class BatchDriver {
             for (int i = 0; i < decisions.size(); i++) {
                 Item item = sorted.get(i);
                 current.set(OptionalInt.of(item.index()));
-                waiting.put(item.call().digest(), unlessDuplicate(item.call(), decisions.get(i)));
+                waiting.put(item.call().digest(), admitUnlessDuplicate(item.call(), decisions.get(i)));
             }
         } catch (StoreUnavailableException | TransactionLostException ofAllItems) {
             current.set(OptionalInt.empty());
@@ -273,14 +273,15 @@ public final class BatchDriver {
      * were decided when the batch began. A call is decided only now if it has no key, if an earlier item has the same
      * key, or if the transaction held the key before the batch began.
      */
-    private Optional<Gate.Decision> decisionOn(Call call) throws Exception {
+    private Optional<Gate.Decision> decideOn(Call call) throws Exception {
         if (!waiting.containsKey(call.digest())) {
-            return unlessDuplicate(call, () -> gate.admit(call, Gate.Entry.BATCH_ITEM, begin));
+            return admitUnlessDuplicate(call, () -> gate.admit(call, Gate.Entry.BATCH_ITEM, begin));
         }
         return waiting.remove(call.digest());
     }
 
-    private Optional<Gate.Decision> unlessDuplicate(Call call, Supplier<Gate.Decision> admission) throws Exception {
+    private Optional<Gate.Decision> admitUnlessDuplicate(Call call, Supplier<Gate.Decision> admission)
+            throws Exception {
         Gate.Decision decision;
         try {
             decision = admission.get();

@@ -145,7 +145,7 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
             return () -> run(run.attempt(), caller, invocation);
         }
         if (decision.get() instanceof Gate.Decision.Replay replay) {
-            Object replayed = immediately(() -> replayed(call, replay.outcome(), begin));
+            Object replayed = immediately(() -> replayAndReport(call, replay.outcome(), begin));
             return () -> replayed;
         }
         return () -> invocation.proceed(Optional.empty());
@@ -231,7 +231,7 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
         }
     }
 
-    private @Nullable Object replayed(Call call, Bytes outcome, long begin) throws Exception {
+    private @Nullable Object replayAndReport(Call call, Bytes outcome, long begin) throws Exception {
         Object result;
         try {
             result = call.operation().outcomes().reader().replay(outcome);

@@ -77,11 +77,11 @@ final class DuplicateWait {
         if (limit.isEmpty() || wouldWaitForItself(call)) {
             return first;
         }
-        return waiters.until(
+        return waiters.waitUntil(
                 call.operation().warnings(),
                 limit.get(),
-                untilSent(call, first),
-                () -> untilSent(call, store.reserveAgain(call, askedAt)));
+                holdBackUntilSent(call, first),
+                () -> holdBackUntilSent(call, store.reserveAgain(call, askedAt)));
     }
 
     /** Returns the reply "in progress" if the call is to wait before it claims its key at all. */
@@ -110,11 +110,11 @@ final class DuplicateWait {
      */
     private Optional<Duration> waitLimit(Call call, Acquisition reply) {
         if (call.definition().whenInProgress() == WhenInProgress.WAIT
-                && untilSent(call, reply) instanceof Acquisition.InProgress) {
+                && holdBackUntilSent(call, reply) instanceof Acquisition.InProgress) {
             return Optional.of(call.definition().waitLimit());
         }
         return reply instanceof Acquisition.Succeeded done
-                ? awaited(call, done.outcome())
+                ? findAwaitedOutcome(call, done.outcome())
                         .filter(OutcomeWithResponse::isReplayableWithoutResponse)
                         .map(any -> OutcomeWithResponse.RESPONSE_TIMEOUT)
                 : Optional.empty();
@@ -122,7 +122,7 @@ final class DuplicateWait {
 
     private boolean waitsInTransaction(Call call, Acquisition first) {
         return call.definition().waitsInTransaction()
-                && TransactionWaiters.canOutwait(untilSent(call, first))
+                && TransactionWaiters.canOutwait(holdBackUntilSent(call, first))
                 && !wouldWaitForItself(call);
     }
 
@@ -143,8 +143,8 @@ final class DuplicateWait {
         Acquisition last = waitersInTransaction.await(
                 call,
                 transaction,
-                untilSent(call, first),
-                new TransactionWaiters.Retry(claims, askAgain, reply -> untilSent(call, reply)));
+                holdBackUntilSent(call, first),
+                new TransactionWaiters.Retry(claims, askAgain, reply -> holdBackUntilSent(call, reply)));
         // The transaction may have timed out during the wait. An acquired key goes on to its attempt, which notices
         // that and releases the key.
         if (call.operation().joins() && !transaction.isActive() && !(last instanceof Acquisition.Acquired)) {
@@ -154,7 +154,7 @@ final class DuplicateWait {
     }
 
     /** Turns a success into "in progress" while the HTTP response of the first call has yet to be stored. */
-    private Acquisition untilSent(Call call, Acquisition reply) {
+    private Acquisition holdBackUntilSent(Call call, Acquisition reply) {
         return reply instanceof Acquisition.Succeeded done && isResponsePending(call, done.outcome())
                 ? new Acquisition.InProgress(OutcomeWithResponse.RESPONSE_TIMEOUT)
                 : reply;
@@ -162,11 +162,11 @@ final class DuplicateWait {
 
     /** Returns whether the first call has committed this outcome, but its HTTP response has yet to be stored. */
     boolean isResponsePending(Call call, Bytes outcome) {
-        return awaited(call, outcome).isPresent();
+        return findAwaitedOutcome(call, outcome).isPresent();
     }
 
     /** Returns the parsed outcome if {@link #isResponsePending} is true for it, and otherwise empty. */
-    private Optional<OutcomeWithResponse> awaited(Call call, Bytes outcome) {
+    private Optional<OutcomeWithResponse> findAwaitedOutcome(Call call, Bytes outcome) {
         Operation operation = call.operation();
         if (operation.outcomes().http().isEmpty() || !OutcomeWithResponse.isStoredIn(outcome)) {
             return Optional.empty();

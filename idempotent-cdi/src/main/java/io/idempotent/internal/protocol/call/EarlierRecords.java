@@ -37,7 +37,7 @@ final class EarlierRecords {
                             : call.earlier().compare(stored));
             return match.get() != EarlierFingerprints.Match.DIFFERENT;
         });
-        return match.get() == EarlierFingerprints.Match.UNKNOWN ? uncompared(call, found) : found;
+        return match.get() == EarlierFingerprints.Match.UNKNOWN ? replyWithoutComparison(call, found) : found;
     }
 
     /**
@@ -49,7 +49,7 @@ final class EarlierRecords {
      * <p>Only the oldest fingerprint format (format 1) has this problem. If the record's outcome shows that the record
      * is newer, the fingerprints really differ, and the reply is a mismatch.
      */
-    private static Acquisition uncompared(Call call, Acquisition found) {
+    private static Acquisition replyWithoutComparison(Call call, Acquisition found) {
         if (found instanceof Acquisition.Succeeded done) {
             return OutcomeKind.mayBeFormat1(done.outcome())
                     ? new Acquisition.Succeeded(call.operation().outcomes().gone(), done.remainingRetention())

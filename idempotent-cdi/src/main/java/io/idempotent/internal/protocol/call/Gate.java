@@ -110,10 +110,10 @@ final class Gate {
      * @param begin the time at which the call began, which its events need
      */
     Decision admit(Call call, Entry entry, long begin) {
-        return reported(call, begin, () -> decide(call, entry));
+        return decideAndReport(call, begin, () -> decide(call, entry));
     }
 
-    /** Takes the steps that the class comment lists. This method must run inside {@link #reported}. */
+    /** Takes the steps that the class comment lists. This method must run inside {@link #decideAndReport}. */
     Decision decide(Call call, Entry entry) {
         Optional<Transaction> transaction = transactions.get();
         boolean joins = transaction.isPresent() && call.operation().joins();
@@ -121,14 +121,14 @@ final class Gate {
             throw CommitPoint.lost(call.operation().name());
         }
         Optional<Attempt> held = transaction.flatMap(found -> openAttemptIn(found, call));
-        Optional<Attempt> enclosing = enclosingAttempt(call, held, joins);
+        Optional<Attempt> enclosing = findEnclosingAttempt(call, held, joins);
         if (enclosing.isPresent()) {
             requireSameFingerprint(call, enclosing.get());
             return new Decision.Join();
         }
         if (held.isPresent() && !(joins && hasReleasedKey(held.get()))) {
             GuardedTransaction.requireNotUndone(transaction.orElseThrow(), held.get());
-            return fromOwnTransaction(
+            return replayFromOwnTransaction(
                     call, held.get(), joins || call.operation().isAsync());
         }
         // If an earlier attempt in this transaction held and released the key, reuse that attempt's owner id. Until the
@@ -151,7 +151,7 @@ final class Gate {
             reply = waiting.afterReservation(call, transaction, reply, askedAt);
         }
         if (reply instanceof Acquisition.Acquired acquired) {
-            return new Decision.Run(starter.reserved(call, acquired, askedAt), acquired.tookOver());
+            return new Decision.Run(starter.beginReserved(call, acquired, askedAt), acquired.tookOver());
         }
         return replayOrReject(call, reply, askedAt);
     }
@@ -176,7 +176,7 @@ final class Gate {
     private Decision concludeClaim(Call call, Transaction transaction, Acquisition found, long askedAt) {
         Acquisition reply = store.reclaimIfOutdated(call, found);
         if (reply instanceof Acquisition.Acquired acquired) {
-            return new Decision.Run(starter.claimed(call, acquired, transaction, askedAt), acquired.tookOver());
+            return new Decision.Run(starter.beginClaimed(call, acquired, transaction, askedAt), acquired.tookOver());
         }
         if (reply instanceof Acquisition.Refused rejected && reply.isUnavailable()) {
             // The statement that claims the key has failed. After such an error, some databases silently drop the
@@ -231,7 +231,7 @@ final class Gate {
     }
 
     /** Makes a decision, fires the event of a rejection or takeover, and lets a shutdown wait for a call that runs. */
-    Decision reported(Call call, long begin, Supplier<Decision> deciding) {
+    Decision decideAndReport(Call call, long begin, Supplier<Decision> deciding) {
         running.requests().markCurrent(call.operation().name());
         Decision decision;
         try {
@@ -266,7 +266,7 @@ final class Gate {
      * Returns the attempt that a nested call with the same key becomes a part of. Once that attempt has written its
      * outcome, a nested call is a duplicate instead. For example, a CDI observer can make one just before the commit.
      */
-    private Optional<Attempt> enclosingAttempt(Call call, Optional<Attempt> held, boolean joins) {
+    private Optional<Attempt> findEnclosingAttempt(Call call, Optional<Attempt> held, boolean joins) {
         return stack.find(call.digest())
                 .filter(attempt ->
                         attempt.completion().flatMap(Completion::outcome).isEmpty())
@@ -286,7 +286,7 @@ final class Gate {
      * it would wait for this very transaction. The outcome is not committed yet, so it is replayed only to a method
      * that joins the transaction.
      */
-    private Decision fromOwnTransaction(Call call, Attempt held, boolean joins) {
+    private Decision replayFromOwnTransaction(Call call, Attempt held, boolean joins) {
         requireSameFingerprint(call, held);
         return held.completion()
                 .filter(recorded -> joins)
@@ -323,8 +323,8 @@ final class Gate {
         }
         for (Acquisition reply : replies.get()) {
             Call call = calls.get(admissions.size());
-            admissions.add(
-                    () -> reported(call, begin, () -> concludeClaim(call, active.orElseThrow(), reply, askedAt)));
+            admissions.add(() ->
+                    decideAndReport(call, begin, () -> concludeClaim(call, active.orElseThrow(), reply, askedAt)));
         }
         return admissions;
     }

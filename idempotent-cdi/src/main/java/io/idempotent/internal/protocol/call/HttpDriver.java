@@ -118,7 +118,7 @@ public final class HttpDriver {
         long begin = events.begin();
         Gate.Decision decision = gate.admit(call, Gate.Entry.RESERVING_CALL, begin);
         if (decision instanceof Gate.Decision.Replay replay) {
-            return replayed(call, replay.outcome(), begin);
+            return replayAndReport(call, replay.outcome(), begin);
         }
         if (!(decision instanceof Gate.Decision.Run run)) {
             throw new IllegalStateException("A request cannot join the call that it started");
@@ -127,7 +127,7 @@ public final class HttpDriver {
         return Beginning.begun(new RequestAttempt(run.attempt(), recorder, mode, caller));
     }
 
-    private Beginning replayed(Call call, Bytes outcome, long begin) {
+    private Beginning replayAndReport(Call call, Bytes outcome, long begin) {
         try {
             Beginning stored = call.operation().outcomes().reader().beginning(outcome);
             events.replayed(call, outcome, begin);

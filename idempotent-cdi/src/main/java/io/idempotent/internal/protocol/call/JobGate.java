@@ -23,7 +23,7 @@ final class JobGate {
     Optional<Gate.Decision> admit(Call call, CallDriver.Caller caller, long begin) {
         Call planned = ticks.plan(call);
         return ticks.unlessMissed(
-                planned, () -> gate.reported(planned, begin, () -> decide(planned, entryOf(planned, caller))));
+                planned, () -> gate.decideAndReport(planned, begin, () -> decide(planned, entryOf(planned, caller))));
     }
 
     /** A call for a tick that a run has already served is a duplicate of that run. */

@@ -83,7 +83,7 @@ public final class KeylessRollback {
             rollBackIfNotDone(transaction);
             throw leftToContainer;
         } catch (Throwable failure) {
-            threw(transaction, failure);
+            handleFailure(transaction, failure);
             throw failure;
         }
         // A stage can complete on another thread, which does not see the transaction.
@@ -94,16 +94,16 @@ public final class KeylessRollback {
                     if (wasLostAtReturn || cannotCommit(transaction)) {
                         warnIfSuccess(value);
                     }
-                    returned(transaction, value);
+                    handleReturn(transaction, value);
                 } else {
-                    threw(transaction, AsyncDriver.unwrapped(failure));
+                    handleFailure(transaction, AsyncDriver.unwrapped(failure));
                 }
             });
         }
         if (wasLostAtReturn) {
             warnIfSuccess(result);
         }
-        returned(transaction, result);
+        handleReturn(transaction, result);
         return result;
     }
 
@@ -123,7 +123,7 @@ public final class KeylessRollback {
      * called the method and the transaction belongs to that caller, because the caller would lose its work without
      * getting an exception.
      */
-    private void returned(Transaction transaction, @Nullable Object result) {
+    private void handleReturn(Transaction transaction, @Nullable Object result) {
         rollBackIfNotDone(transaction);
         if (mark == Mark.EARLIER_RUN) {
             throw new TransactionLostException(operation.name());
@@ -146,7 +146,7 @@ public final class KeylessRollback {
      * Marks the method's own transaction for rollback after an exception. An exception that carries a redirect counts
      * as a success.
      */
-    private void threw(Transaction transaction, Throwable failure) {
+    private void handleFailure(Transaction transaction, Throwable failure) {
         rollBackIfNotDone(transaction);
         if (isOwn(transaction)
                 && operation.rules().rollsBackAsAnyException(failure)

@@ -88,9 +88,9 @@ public final class RequestAttempt implements PendingAnswer {
         Response response = new Response(Optional.of(kind), content);
         CompletionStage<?> end = recorded.get();
         if (end == null) {
-            attempt.whenOutcomeIsStored(() -> responded(response));
+            attempt.whenOutcomeIsStored(() -> recordOffEventLoop(response));
         } else {
-            end.thenRun(() -> responded(response));
+            end.thenRun(() -> recordOffEventLoop(response));
         }
     }
 
@@ -106,7 +106,7 @@ public final class RequestAttempt implements PendingAnswer {
     /** Reports that the request has ended without a response. An asynchronous method that has started keeps running. */
     @Override
     public void endedWithoutResponse() {
-        responded(Response.NONE);
+        recordOffEventLoop(Response.NONE);
     }
 
     /**
@@ -114,7 +114,7 @@ public final class RequestAttempt implements PendingAnswer {
      * event loop, which must not block, so a worker thread does the work in that case. If such a method has lost its
      * lease, its {@code CompletionStage} reports that to the caller.
      */
-    private void responded(Response response) {
+    private void recordOffEventLoop(Response response) {
         Optional<CallersLoop> loop = respondsLater() ? CallersLoop.current() : Optional.empty();
         loop.map(CallersLoop::workers).orElse(Runnable::run).execute(() -> record(response));
     }

@@ -104,7 +104,7 @@ final class TransactionWaiters {
             return first;
         }
         try {
-            return waiters.until(
+            return waiters.waitUntil(
                     call.operation().warnings(),
                     call.definition().waitLimit(),
                     first,
@@ -153,10 +153,10 @@ final class TransactionWaiters {
         }
 
         Acquisition run(Acquisition first) {
-            Acquisition last = waiters.until(
+            Acquisition last = waiters.waitUntil(
                     call.operation().warnings(),
                     call.definition().waitLimit(),
-                    pendingIfStale(first),
+                    treatFirstStaleAsPending(first),
                     () -> retry.untilSent().apply(poll()),
                     () -> !hasGivenUp.get() && transaction.isActive());
             if (retry.claims()
@@ -189,7 +189,7 @@ final class TransactionWaiters {
                 // Transactions that replace the same row at once can block each other, so they take turns.
                 return UnknownEnd.IN_PROGRESS;
             }
-            return pendingIfStale(retry.ask()
+            return treatFirstStaleAsPending(retry.ask()
                     .apply(
                             seen.get() instanceof Sighting.Released released
                                     ? Optional.of(released.owner())
@@ -200,7 +200,7 @@ final class TransactionWaiters {
          * Treats the first reply "stale snapshot" as "in progress", so that the next poll reads the record from outside
          * the snapshot. A second such reply stands, because that poll has then found no result to replay.
          */
-        private Acquisition pendingIfStale(Acquisition reply) {
+        private Acquisition treatFirstStaleAsPending(Acquisition reply) {
             return StaleSnapshotException.isSurvived(reply) && !hadStaleSnapshot.getAndSet(true)
                     ? UnknownEnd.IN_PROGRESS
                     : reply;

@@ -51,12 +51,12 @@ public final class Waiters {
      * Polls the store until its reply is not "in progress" or the time limit is reached, and returns the last reply. If
      * too many calls are already waiting, warns once and returns the reply {@code first} at once.
      */
-    Acquisition until(Warnings warnings, Duration limit, Acquisition first, Supplier<Acquisition> again) {
-        return until(warnings, limit, first, again, () -> true);
+    Acquisition waitUntil(Warnings warnings, Duration limit, Acquisition first, Supplier<Acquisition> again) {
+        return waitUntil(warnings, limit, first, again, () -> true);
     }
 
     /** Polls the store until its reply is not "in progress", the time limit is reached, or {@code goesOn} is false. */
-    Acquisition until(
+    Acquisition waitUntil(
             Warnings warnings, Duration limit, Acquisition first, Supplier<Acquisition> again, BooleanSupplier goesOn) {
         if (!places.tryAcquire()) {
             if (!limit.isZero()) {
@@ -83,7 +83,7 @@ public final class Waiters {
         for (long left = deadline - ticker.getAsLong();
                 last instanceof Acquisition.InProgress && left > 0 && goesOn.getAsBoolean();
                 left = deadline - ticker.getAsLong()) {
-            pause.accept(Duration.ofNanos(Math.min(left, jittered(next))));
+            pause.accept(Duration.ofNanos(Math.min(left, addJitter(next))));
             if (Thread.currentThread().isInterrupted()) {
                 return first;
             }
@@ -94,7 +94,7 @@ public final class Waiters {
     }
 
     /** Returns a random time between half the pause and the whole pause, so that waiters do not all poll at once. */
-    private static long jittered(Duration pause) {
+    private static long addJitter(Duration pause) {
         return pause.toNanos() / 2 + ThreadLocalRandom.current().nextLong(pause.toNanos() / 2 + 1);
     }
 

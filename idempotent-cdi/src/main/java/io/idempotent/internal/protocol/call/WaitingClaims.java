@@ -68,24 +68,24 @@ final class WaitingClaims {
     /** Returns the store's reply "in progress" if another call is known to run, so that a claim would be in vain. */
     Optional<Acquisition> runningCall(Call call) {
         boolean backsOff = ticker.getAsLong() - endOfBackOff.get() < 0;
-        if (backsOff || keysAheadOf(call.digest()) >= MAX_KEYS_AHEAD) {
+        if (backsOff || countKeysAheadOf(call.digest()) >= MAX_KEYS_AHEAD) {
             return Optional.empty();
         }
         firstReads.add(call.digest());
         try {
-            return committedRecord(call).filter(WaitingClaims::isRunning);
+            return readCommittedRecord(call).filter(WaitingClaims::isRunning);
         } finally {
             firstReads.remove(call.digest());
         }
     }
 
-    private long keysAheadOf(Digest own) {
+    private long countKeysAheadOf(Digest own) {
         return firstReads.stream().filter(key -> !key.equals(own)).distinct().count();
     }
 
     /** Asks for the key again. The claim decides, unless it still shows a call that has succeeded as running. */
     Acquisition poll(Call call, TransactionWaiters.Retry retry) {
-        Optional<Acquisition> committed = committedRecord(call).map(retry.untilSent());
+        Optional<Acquisition> committed = readCommittedRecord(call).map(retry.untilSent());
         if (committed.isEmpty()) {
             return retry.askAgain();
         }
@@ -101,7 +101,7 @@ final class WaitingClaims {
     }
 
     /** Returns empty if the read fails or is late. */
-    private Optional<Acquisition> committedRecord(Call call) {
+    private Optional<Acquisition> readCommittedRecord(Call call) {
         CustomStore store = (CustomStore) call.operation().store();
         Reservation wanted = call.reservation(Owner.fresh());
         try {

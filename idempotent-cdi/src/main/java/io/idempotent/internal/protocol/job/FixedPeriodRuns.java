@@ -70,7 +70,7 @@ final class FixedPeriodRuns implements JobRuns {
         Optional<Tick> before = Optional.ofNullable(last.get(call.digest()));
         Optional<Duration> next = schedule.untilNext().map(now::plus);
         Optional<Duration> interval =
-                schedule.interval().or(() -> before.flatMap(tick -> observedInterval(tick, next, period)));
+                schedule.interval().or(() -> before.flatMap(tick -> estimateInterval(tick, next, period)));
         if (interval.filter(known -> known.compareTo(period.length()) < 0).isPresent()) {
             last.put(call.digest(), new Tick(now, next, interval, Optional.empty(), false));
             return call;
@@ -153,7 +153,7 @@ final class FixedPeriodRuns implements JobRuns {
      * the same firing. A difference longer than the job's period is ignored, too, because the timer has then skipped a
      * firing.
      */
-    private static Optional<Duration> observedInterval(Tick before, Optional<Duration> next, FixedPeriod period) {
+    private static Optional<Duration> estimateInterval(Tick before, Optional<Duration> next, FixedPeriod period) {
         Optional<Duration> betweenTicks = before.next().flatMap(earlier -> next.map(later -> later.minus(earlier)));
         return betweenTicks
                 .filter(step -> step.compareTo(period.tolerance()) > 0)

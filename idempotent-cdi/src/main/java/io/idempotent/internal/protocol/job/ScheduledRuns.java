@@ -55,7 +55,8 @@ final class ScheduledRuns implements JobRuns {
     @Override
     public Call plan(Call call) {
         Schedule schedule = call.schedule();
-        int timer = schedule.source().orElseThrow(() -> withoutTimer(call)).id();
+        int timer =
+                schedule.source().orElseThrow(() -> reportMissingTimer(call)).id();
         if (schedule.untilNext().isEmpty()) {
             return call;
         }
@@ -86,7 +87,7 @@ final class ScheduledRuns implements JobRuns {
     }
 
     /** Returns the rejection of a call without a next tick, and logs it once, because some servers do not log it. */
-    private static RuntimeException withoutTimer(Call call) {
+    private static RuntimeException reportMissingTimer(Call call) {
         String name = call.operation().name();
         String text = "period = \"schedule\" needs the next tick, but this call comes from no repeating EJB timer or"
                 + " Quarkus trigger. To run the job by hand, let the timer's method and the manual start both call"
@@ -121,7 +122,7 @@ final class ScheduledRuns implements JobRuns {
         }
         // A record that has not expired may do so before this call reserves the key, so it counts as expiring now. A
         // record that this call is going to end does not count.
-        LastRun run = lastRun(call).orElse(null);
+        LastRun run = readLastRun(call).orElse(null);
         if (run == null || willEnd(call, run)) {
             return delay;
         }
@@ -129,7 +130,7 @@ final class ScheduledRuns implements JobRuns {
         return sinceEnd.compareTo(delay) < 0 ? sinceEnd : delay;
     }
 
-    private static Optional<LastRun> lastRun(Call call) {
+    private static Optional<LastRun> readLastRun(Call call) {
         return JobStore.of(call.operation().store()).flatMap(store -> store.lastRun(call.digest()));
     }
 
@@ -161,7 +162,7 @@ final class ScheduledRuns implements JobRuns {
                         .isEmpty()) {
             return Optional.empty();
         }
-        return lastRun(call).filter(run -> hasCovered(run, mine)).map(LastRun::outcome);
+        return readLastRun(call).filter(run -> hasCovered(run, mine)).map(LastRun::outcome);
     }
 
     private static boolean hasCovered(LastRun run, Tick mine) {
@@ -183,7 +184,7 @@ final class ScheduledRuns implements JobRuns {
         if (!schedule.isCalendar() || schedule.untilNext().orElseThrow().isNegative()) {
             return false;
         }
-        return lastRun(call)
+        return readLastRun(call)
                 .filter(run -> run.age().isPresent())
                 .flatMap(ScheduledRuns::tickOf)
                 .isPresent();

@@ -109,7 +109,7 @@ public final class Ticks {
      * @param claims whether {@code ask} works in the caller's transaction
      */
     public Acquisition recheck(Call call, Acquisition reply, Supplier<Acquisition> ask, boolean claims) {
-        Acquisition current = pastOutdatedRecord(call, reply, ask, claims);
+        Acquisition current = acquirePastOutdatedRecord(call, reply, ask, claims);
         if (current instanceof Acquisition.Acquired acquired
                 && !claims
                 && call.definition().whenInProgress() == WhenInProgress.SKIP
@@ -133,7 +133,8 @@ public final class Ticks {
         return current;
     }
 
-    private Acquisition pastOutdatedRecord(Call call, Acquisition reply, Supplier<Acquisition> ask, boolean claims) {
+    private Acquisition acquirePastOutdatedRecord(
+            Call call, Acquisition reply, Supplier<Acquisition> ask, boolean claims) {
         if (!(reply instanceof Acquisition.Succeeded found)
                 || ProvisionalClaim.timeOf(found.outcome()).isPresent()
                 || !mayBeOver(call, found)) {

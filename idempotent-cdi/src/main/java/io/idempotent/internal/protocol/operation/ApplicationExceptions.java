@@ -24,7 +24,7 @@ public record ApplicationExceptions(EjbDescriptor descriptor) {
      * the class, and has {@code rollback = false}.
      */
     public boolean commits(Class<?> exception) {
-        return nearestDeclared(exception)
+        return findNearestDeclared(exception)
                 .filter(type -> type == exception
                         || flag(type, "inherited", ApplicationException::inherited)
                                 .orElse(true))
@@ -35,12 +35,12 @@ public record ApplicationExceptions(EjbDescriptor descriptor) {
 
     /** Returns whether the class or one of its superclasses is declared as an application exception. */
     public boolean declares(Class<?> exception) {
-        return nearestDeclared(exception).isPresent();
+        return findNearestDeclared(exception).isPresent();
     }
 
-    private Optional<Class<?>> nearestDeclared(Class<?> exception) {
+    private Optional<Class<?>> findNearestDeclared(Class<?> exception) {
         for (Class<?> type = exception; type != null; type = type.getSuperclass()) {
-            if (described(type).isPresent() || annotation(type).isPresent()) {
+            if (findInDescriptor(type).isPresent() || findAnnotation(type).isPresent()) {
                 return Optional.of(type);
             }
         }
@@ -49,20 +49,22 @@ public record ApplicationExceptions(EjbDescriptor descriptor) {
 
     private Optional<Boolean> flag(
             Class<?> type, String attribute, Function<ApplicationException, Optional<Boolean>> element) {
-        return described(type).flatMap(element).or(() -> annotation(type).map(found -> value(found, attribute)));
+        return findInDescriptor(type)
+                .flatMap(element)
+                .or(() -> findAnnotation(type).map(found -> readAttribute(found, attribute)));
     }
 
-    private Optional<ApplicationException> described(Class<?> type) {
+    private Optional<ApplicationException> findInDescriptor(Class<?> type) {
         return Optional.ofNullable(descriptor.applicationExceptions().get(type.getName()));
     }
 
-    private static Optional<Annotation> annotation(Class<?> type) {
+    private static Optional<Annotation> findAnnotation(Class<?> type) {
         return Arrays.stream(type.getDeclaredAnnotations())
                 .filter(found -> found.annotationType().getName().equals("jakarta.ejb.ApplicationException"))
                 .findFirst();
     }
 
-    private static boolean value(Annotation annotation, String attribute) {
+    private static boolean readAttribute(Annotation annotation, String attribute) {
         try {
             return (Boolean) annotation.annotationType().getMethod(attribute).invoke(annotation);
         } catch (ReflectiveOperationException unreadable) {

@@ -125,15 +125,15 @@ public record Call(
 
     /** Returns a copy of this call with the schedule of the timer that makes it. */
     public Call on(Schedule timer) {
-        return timed(retention, timer);
+        return withTiming(retention, timer);
     }
 
     /** Returns a copy of this call with another retention. Stores need whole milliseconds, and at least one. */
     public Call retainedFor(Duration time) {
-        return timed(Duration.ofMillis(Math.max(1, time.toMillis())), schedule);
+        return withTiming(Duration.ofMillis(Math.max(1, time.toMillis())), schedule);
     }
 
-    private Call timed(Duration time, Schedule timer) {
+    private Call withTiming(Duration time, Schedule timer) {
         return new Call(
                 operation,
                 digest,

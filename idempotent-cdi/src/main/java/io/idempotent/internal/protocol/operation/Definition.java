@@ -144,13 +144,18 @@ public record Definition(
         Optional<DeclaredDatasource> datasource = Optional.ofNullable((String) members.get(Overrides.DATASOURCE))
                 .map(name -> new DeclaredDatasource(name, false));
         return new Reader(place, none -> Optional.empty(), problems)
-                .definition(annotation(members), (String) members.getOrDefault("name", ""), true, datasource, settings);
+                .definition(
+                        createAnnotation(members),
+                        (String) members.getOrDefault("name", ""),
+                        true,
+                        datasource,
+                        settings);
     }
 
     /**
      * Creates an instance of the annotation as a dynamic proxy. Attributes that are not in the map have their defaults.
      */
-    private static Idempotent annotation(Map<String, Object> members) {
+    private static Idempotent createAnnotation(Map<String, Object> members) {
         return (Idempotent) Proxy.newProxyInstance(
                 Idempotent.class.getClassLoader(),
                 new Class<?>[] {Idempotent.class},
@@ -200,21 +205,21 @@ public record Definition(
                 boolean isOnMethod,
                 Optional<DeclaredDatasource> datasource,
                 Settings settings) {
-            Durability wanted = choice("durability", declared.durability());
-            Durability durability = resolved(wanted, datasource.isPresent(), settings);
+            Durability wanted = readChoice("durability", declared.durability());
+            Durability durability = resolve(wanted, datasource.isPresent(), settings);
             Duration defaultRetention = isDurable(durability)
                     ? settings.sqlRetention()
                     : settings.redis().retention();
             DeprecatedSettings defaults = settings.deprecated();
-            Duration fullLease = duration("lease", declared.lease(), settings.lease(), SECOND, DAY, "");
-            Optional<Period> period = period(declared);
+            Duration fullLease = readDuration("lease", declared.lease(), settings.lease(), SECOND, DAY, "");
+            Optional<Period> period = readPeriod(declared);
             Duration retention = period.map(Reader::retention)
-                    .orElseGet(
-                            () -> duration("retention", declared.retention(), defaultRetention, SECOND, TEN_YEARS, ""));
+                    .orElseGet(() ->
+                            readDuration("retention", declared.retention(), defaultRetention, SECOND, TEN_YEARS, ""));
             // Release 1.3.0 accepts a maximumHold between a short retention and the default lease. That value then
             // limits the lease.
             boolean hasFixedLease = period.isPresent() || isSet("lease", declared.lease());
-            Duration maximumHold = duration(
+            Duration maximumHold = readDuration(
                     "maximumHold",
                     declared.maximumHold(),
                     Durations.longer(defaults.maximumHold().orElse(period.isPresent() ? DAY : MAXIMUM_HOLD), fullLease),
@@ -222,15 +227,15 @@ public record Definition(
                     TEN_YEARS,
                     LEASE_IS_LEAST);
             Duration lease = hasFixedLease ? fullLease : shorter(fullLease, maximumHold);
-            Duration retryAfter = duration(
+            Duration retryAfter = readDuration(
                     "retryAfter", declared.retryAfter(), defaults.retryAfter().orElse(SECOND), SECOND, DAY, "");
-            WhenSucceeded whenSucceeded = choice("whenSucceeded", declared.whenSucceeded());
+            WhenSucceeded whenSucceeded = readChoice("whenSucceeded", declared.whenSucceeded());
             // A duplicate whose key is in an HTTP header waits for the first call by default. It does not with
             // whenSucceeded = RUN_AGAIN, because after the wait it would run the method again.
             Optional<Duration> headerWait = Optional.of(settings.waiting().headerLimit())
                     .filter(limit -> !limit.isZero() && whenSucceeded != WhenSucceeded.RUN_AGAIN)
                     .filter(limit -> declared.type() == KeyType.HEADER || declared.type() == KeyType.OPTIONAL_HEADER);
-            Duration waitLimit = duration(
+            Duration waitLimit = readDuration(
                     "waitLimit",
                     declared.waitLimit(),
                     shorter(defaults.waitLimit().or(() -> headerWait).orElse(WAIT_LIMIT), fullLease),
@@ -241,20 +246,21 @@ public record Definition(
             boolean waits = headerWait.isPresent() && !waitLimit.isZero();
             checkName(name);
             Optional<String> keyHeader = Optional.of(declared.keyHeader()).filter(header -> !header.isEmpty());
-            AnonymousAccess anonymous = choice("anonymous", declared.anonymous());
-            WhenInProgress whenInProgress = choice("whenInProgress", resolved(declared.whenInProgress(), skips, waits));
+            AnonymousAccess anonymous = readChoice("anonymous", declared.anonymous());
+            WhenInProgress whenInProgress =
+                    readChoice("whenInProgress", resolve(declared.whenInProgress(), skips, waits));
             boolean waitsInTransaction = asksToWait(declared);
             List<Class<? extends Exception>> replayOn = List.copyOf(Arrays.asList(declared.replayOn()));
             Set<Integer> replayStatuses =
                     Arrays.stream(declared.replayStatuses()).boxed().collect(Collectors.toUnmodifiableSet());
-            OnErrorStatus onErrorStatus = resolved(choice("onErrorStatus", declared.onErrorStatus()), settings);
+            OnErrorStatus onErrorStatus = resolve(readChoice("onErrorStatus", declared.onErrorStatus()), settings);
             boolean isDurabilityDeclared = wanted != Durability.AUTO;
-            Optional<String> datasourceName = datasource.flatMap(named -> datasource(named, durability));
-            Recovery recovery = choice("recovery", declared.recovery());
+            Optional<String> datasourceName = datasource.flatMap(named -> readDatasource(named, durability));
+            Recovery recovery = readChoice("recovery", declared.recovery());
             OptionalInt acknowledgeInDoubt = declared.acknowledgeInDoubt() == 0
                     ? OptionalInt.empty()
                     : OptionalInt.of(declared.acknowledgeInDoubt());
-            List<String> childKeys = childKeys(declared.childKeys());
+            List<String> childKeys = readChildKeys(declared.childKeys());
             boolean isRetentionDeclared = period.isPresent() || isSet("retention", declared.retention());
             return new Definition(
                     name,
@@ -289,15 +295,15 @@ public record Definition(
 
         /** Returns whether the annotation or an override says {@code WAIT}, as opposed to a default. */
         private boolean asksToWait(Idempotent declared) {
-            return override("whenInProgress")
+            return readOverride("whenInProgress")
                     .map(WhenInProgress.WAIT.name()::equalsIgnoreCase)
                     .orElse(declared.whenInProgress() == WhenInProgress.WAIT);
         }
 
-        private Optional<Period> period(Idempotent declared) {
+        private Optional<Period> readPeriod(Idempotent declared) {
             if (declared.period().isEmpty()) {
-                if (override("period").isPresent()) {
-                    problem(
+                if (readOverride("period").isPresent()) {
+                    reportProblem(
                             Message.UNDECLARED_PERIOD,
                             "'period' is configured for a method that declares none, and would let its duplicates"
                                     + " run; remove the override, or add 'period' to the annotation if the method is a"
@@ -306,16 +312,16 @@ public record Definition(
                 return Optional.empty();
             }
             if (isSet("retention", declared.retention())) {
-                problem(
+                reportProblem(
                         Message.PERIOD_CONFLICT,
                         "'period' cannot be combined with 'retention', since the record expires when the next run is"
                                 + " due; remove 'retention' from a job, or remove 'period' if each key must run only"
                                 + " once");
             }
             return Optional.of(
-                    override("period").orElse(declared.period()).equalsIgnoreCase(Period.OfSchedule.NAME)
+                    readOverride("period").orElse(declared.period()).equalsIgnoreCase(Period.OfSchedule.NAME)
                             ? new Period.OfSchedule()
-                            : new FixedPeriod(duration("period", declared.period(), DAY, SECOND, TEN_YEARS, "")));
+                            : new FixedPeriod(readDuration("period", declared.period(), DAY, SECOND, TEN_YEARS, "")));
         }
 
         /**
@@ -331,7 +337,7 @@ public record Definition(
          * cannot tell whether the application wrote it. So it is treated as unset, and replaced by {@code SKIP} or
          * {@code WAIT} if the operation has that as its default.
          */
-        private static WhenInProgress resolved(WhenInProgress declared, boolean skips, boolean waits) {
+        private static WhenInProgress resolve(WhenInProgress declared, boolean skips, boolean waits) {
             if (declared != WhenInProgress.REJECT) {
                 return declared;
             }
@@ -341,22 +347,22 @@ public record Definition(
             return waits ? WhenInProgress.WAIT : WhenInProgress.REJECT;
         }
 
-        private static OnErrorStatus resolved(OnErrorStatus declared, Settings settings) {
+        private static OnErrorStatus resolve(OnErrorStatus declared, Settings settings) {
             return declared == OnErrorStatus.DEFAULT && settings.rollsBackErrorStatus()
                     ? OnErrorStatus.ROLL_BACK
                     : declared;
         }
 
-        private static Durability resolved(Durability declared, boolean namesDatasource, Settings settings) {
+        private static Durability resolve(Durability declared, boolean namesDatasource, Settings settings) {
             if (declared != Durability.AUTO || settings.isInMemory()) {
                 return declared;
             }
             return namesDatasource || settings.hasDurableStore() ? Durability.DURABLE : Durability.VOLATILE;
         }
 
-        private Optional<String> datasource(DeclaredDatasource named, Durability durability) {
+        private Optional<String> readDatasource(DeclaredDatasource named, Durability durability) {
             if (named.name().isBlank()) {
-                problem(
+                reportProblem(
                         Message.INVALID_DATASOURCE,
                         "the name of its datasource is blank; name the datasource that it writes to");
                 return Optional.empty();
@@ -365,7 +371,7 @@ public record Definition(
                 return Optional.of(named.name().strip());
             }
             if (!named.isOfClass()) {
-                problem(
+                reportProblem(
                         Message.INVALID_DATASOURCE,
                         "names a datasource, but a VOLATILE operation stores nothing there; remove 'durability' or the"
                                 + " datasource");
@@ -375,30 +381,30 @@ public record Definition(
 
         private void checkName(String name) {
             if (name.isBlank() || name.length() > LONGEST_NAME) {
-                problem(
+                reportProblem(
                         Message.NAME_LENGTH,
                         "the operation's name must have 1 to " + LONGEST_NAME + " characters; set 'name'");
             }
         }
 
-        private List<String> childKeys(String... names) {
+        private List<String> readChildKeys(String... names) {
             if (Arrays.stream(names).anyMatch(String::isBlank)) {
-                problem(
+                reportProblem(
                         Message.BLANK_CHILD_KEY,
                         "'childKeys' has a blank name; list the names that the method passes to childKey");
             }
             return List.of(names);
         }
 
-        private <E extends Enum<E>> E choice(String member, E declared) {
-            Optional<String> override = override(member);
+        private <E extends Enum<E>> E readChoice(String member, E declared) {
+            Optional<String> override = readOverride(member);
             if (override.isEmpty()) {
                 return declared;
             }
             try {
                 return Enum.valueOf(declared.getDeclaringClass(), override.get().toUpperCase(Locale.ROOT));
             } catch (IllegalArgumentException unknown) {
-                problem(
+                reportProblem(
                         Message.INVALID_OVERRIDE,
                         "the configured '" + member + "' must be one of "
                                 + List.of(declared.getDeclaringClass().getEnumConstants()));
@@ -406,11 +412,12 @@ public record Definition(
             }
         }
 
-        private Duration duration(
+        private Duration readDuration(
                 String member, String declared, Duration otherwise, Duration least, Duration most, String bound) {
-            Duration value = parsed(member, override(member).orElse(declared)).orElse(otherwise);
+            Duration value =
+                    parseDuration(member, readOverride(member).orElse(declared)).orElse(otherwise);
             if (value.compareTo(least) < 0 || value.compareTo(most) > 0) {
-                problem(
+                reportProblem(
                         Message.DURATION_OUT_OF_RANGE,
                         "'" + member + "' is " + Durations.format(value) + ", but must be from "
                                 + Durations.range(least, most) + bound);
@@ -418,11 +425,11 @@ public record Definition(
             return value;
         }
 
-        private Optional<Duration> parsed(String member, String text) {
+        private Optional<Duration> parseDuration(String member, String text) {
             try {
                 return text.isEmpty() ? Optional.empty() : Optional.of(Durations.parse(text));
             } catch (DateTimeParseException wrong) {
-                problem(
+                reportProblem(
                         Message.INVALID_DURATION,
                         "'" + member + "' must be a duration such as 500ms, 30s, 5m, 12h, 7d or PT30S"
                                 + (member.equals("period") ? ", or \"schedule\"" : ""));
@@ -430,15 +437,15 @@ public record Definition(
             }
         }
 
-        private Optional<String> override(String member) {
+        private Optional<String> readOverride(String member) {
             return overrides.apply(member).map(String::strip).filter(text -> !text.isEmpty());
         }
 
         private boolean isSet(String member, String declared) {
-            return !override(member).orElse(declared).isEmpty();
+            return !readOverride(member).orElse(declared).isEmpty();
         }
 
-        private void problem(Message message, String text) {
+        private void reportProblem(Message message, String text) {
             problems.add(new Problem(message, place, text));
         }
     }

@@ -86,7 +86,7 @@ public record ReconciliationDecision(Outcome event, Optional<Bytes> outcome, Dur
         Verdict verdict = found == null ? Verdict.unknown("the reconciler returned null") : found;
         return switch (verdict.finding()) {
             case FOUND_DONE ->
-                done(operation, record, format -> outcome(format, verdict), "happened: " + verdict.reason());
+                done(operation, record, format -> serializeOutcome(format, verdict), "happened: " + verdict.reason());
             case FOUND_NOT_DONE -> notDone("did not happen: " + verdict.reason());
             default -> stillInDoubt(pause(record.timesAsked(), settings), "unknown: " + verdict.reason());
         };
@@ -97,7 +97,7 @@ public record ReconciliationDecision(Outcome event, Optional<Bytes> outcome, Dur
      * cannot be stored, this returns an outcome that means "succeeded, but the result is not available". The call must
      * still count as done, so that it does not run again.
      */
-    private static Bytes outcome(OutcomeFormat outcomes, Verdict verdict) {
+    private static Bytes serializeOutcome(OutcomeFormat outcomes, Verdict verdict) {
         try {
             return verdict.hasResult() ? outcomes.found(verdict.result().orElse(null)) : outcomes.gone();
         } catch (ResultNotStorableException unstorable) {

@@ -184,10 +184,10 @@ public final class ReconciliationJob implements AutoCloseable {
         private void reconcileAll() throws Exception {
             recordAgain();
             Set<Hold> rejected = new HashSet<>();
-            List<InDoubtRecord> due = due(rejected);
+            List<InDoubtRecord> due = findDue(rejected);
             while (!due.isEmpty() && !closed) {
                 ask(due, rejected);
-                due = due.size() < settings.batch() ? List.of() : due(rejected);
+                due = due.size() < settings.batch() ? List.of() : findDue(rejected);
             }
         }
 
@@ -207,7 +207,7 @@ public final class ReconciliationJob implements AutoCloseable {
          * so it reads extra rows and skips those records. A record whose claim once made the store throw is sorted
          * last, so that it cannot block the others.
          */
-        private List<InDoubtRecord> due(Set<Hold> rejected) throws Exception {
+        private List<InDoubtRecord> findDue(Set<Hold> rejected) throws Exception {
             int batch = settings.batch();
             List<InDoubtRecord> due = records.due(name, batch + rejected.size() + unclear.size());
             unclear.retainAll(due.stream().map(InDoubtRecord::hold).toList());
@@ -242,7 +242,7 @@ public final class ReconciliationJob implements AutoCloseable {
         private void reconcileOne(InDoubtRecord turn) {
             try {
                 Operation operation = Objects.requireNonNull(operations.get(name));
-                record(turn, ReconciliationDecision.of(verdict(turn), operation, turn, settings));
+                record(turn, ReconciliationDecision.of(askReconciler(turn), operation, turn, settings));
             } catch (Throwable failure) {
                 warn(
                         "An attempt in doubt of operation '" + name + "' was not settled; the reconciler is called"
@@ -251,7 +251,7 @@ public final class ReconciliationJob implements AutoCloseable {
             }
         }
 
-        private @Nullable Verdict verdict(InDoubtRecord turn) {
+        private @Nullable Verdict askReconciler(InDoubtRecord turn) {
             try {
                 return reconciler.reconcile(turn);
             } catch (Throwable failure) {

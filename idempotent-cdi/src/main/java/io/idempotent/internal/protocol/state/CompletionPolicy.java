@@ -58,10 +58,10 @@ public record CompletionPolicy(
         OnErrorStatus onErrorStatus) {
 
     public CompletionDecision decide(AttemptState state) {
-        Action action = action(state);
+        Action action = chooseAction(state);
         Optional<Outcome> event =
-                action == Action.FINISH ? Optional.of(event(state, (Replied) state.store())) : Optional.empty();
-        return new CompletionDecision(action, callerResult(state), event);
+                action == Action.FINISH ? Optional.of(chooseEvent(state, (Replied) state.store())) : Optional.empty();
+        return new CompletionDecision(action, chooseCallerResult(state), event);
     }
 
     /**
@@ -202,12 +202,12 @@ public record CompletionPolicy(
 
     // The following methods choose the next action.
 
-    private Action action(AttemptState state) {
+    private Action chooseAction(AttemptState state) {
         if (state.store() instanceof StoreState.Open) {
-            return firstAction(state);
+            return chooseFirstAction(state);
         }
         if (state.store() instanceof Replied replied) {
-            return nextAction(state, replied);
+            return chooseNextAction(state, replied);
         }
         boolean needsResponse = state.store() instanceof StoreState.Finished finished
                 && state.response() instanceof ResponseState.Late
@@ -216,10 +216,10 @@ public record CompletionPolicy(
         return needsResponse ? Action.AMEND : Action.WAIT;
     }
 
-    private Action firstAction(AttemptState state) {
+    private Action chooseFirstAction(AttemptState state) {
         TransactionState transaction = state.transaction();
         if (state.response() instanceof ResponseState.Bypassed bypassed) {
-            return withoutInterceptor(state, bypassed);
+            return chooseWithoutInterceptor(state, bypassed);
         }
         // Wait until both the call and its transaction have ended. A transaction timeout alone does not end the
         // attempt, because the method may still be running.
@@ -229,10 +229,12 @@ public record CompletionPolicy(
         if (state.key() == Ownership.CLAIMED) {
             return transaction.endedAs(End.COMMITTED) ? Action.CONFIRM_CLAIM : Action.DISCARD_CLAIM;
         }
-        return transaction.endedAs(End.COMMITTED) ? withResponse(state, afterCommit(state)) : withoutCommit(state);
+        return transaction.endedAs(End.COMMITTED)
+                ? deferUntilResponse(state, chooseAfterCommit(state))
+                : chooseWithoutCommit(state);
     }
 
-    private Action afterCommit(AttemptState state) {
+    private Action chooseAfterCommit(AttemptState state) {
         Optional<StoreEntry> entry = state.result().latest();
         if (entry.isEmpty()) {
             // The transaction committed, but no outcome was written to the record. That has one of two causes. Either
@@ -252,7 +254,7 @@ public record CompletionPolicy(
     }
 
     /** Chooses the action if there was no transaction, or the transaction is not known to have committed. */
-    private Action withoutCommit(AttemptState state) {
+    private Action chooseWithoutCommit(AttemptState state) {
         boolean isAbandoned = state.transaction() instanceof TransactionState.None && isAbandoned(state);
         if (state.result() instanceof ResultState.Unstorable) {
             return isAbandoned ? abandon(state) : release(state);
@@ -262,16 +264,16 @@ public record CompletionPolicy(
                 return Action.SERIALIZE;
             }
             boolean canBeUndone = state.start() instanceof TransactionState.Active && !isReplayed(state.call());
-            return canBeUndone ? Action.WAIT : withResponse(state, Action.COMPLETE);
+            return canBeUndone ? Action.WAIT : deferUntilResponse(state, Action.COMPLETE);
         }
         if (isAbandoned) {
-            return withResponse(state, abandon(state));
+            return deferUntilResponse(state, abandon(state));
         }
         if (state.transaction().endedAs(End.UNKNOWN)) {
             return recordsInTransaction || isInDoubt(state) ? release(state) : Action.LET_EXPIRE;
         }
         if (replaysStatuses && !state.result().reachedCommit() && !isNotDone(state)) {
-            return withResponse(
+            return deferUntilResponse(
                     state,
                     state.response().response().is(PendingAnswer.Kind.LISTED) ? Action.COMPLETE : release(state));
         }
@@ -320,7 +322,7 @@ public record CompletionPolicy(
      * Chooses the action for an HTTP request that ended without passing the library's interceptor, because the resource
      * method did not run or has no interceptors. Only the response's status then shows what happened.
      */
-    private Action withoutInterceptor(AttemptState state, ResponseState.Bypassed bypassed) {
+    private Action chooseWithoutInterceptor(AttemptState state, ResponseState.Bypassed bypassed) {
         Optional<PendingAnswer.Kind> status = bypassed.response().status();
         if (bypassed.mode() != RequestMode.ALONE) {
             // The method should have been intercepted, but was not. It may have run anyway, because an object that CDI
@@ -335,7 +337,7 @@ public record CompletionPolicy(
         return meaning(status.get(), state) == Meaning.DONE ? Action.COMPLETE : release(state);
     }
 
-    private static Action withResponse(AttemptState state, Action action) {
+    private static Action deferUntilResponse(AttemptState state, Action action) {
         return state.response() instanceof ResponseState.Awaited ? Action.WAIT : action;
     }
 
@@ -350,7 +352,7 @@ public record CompletionPolicy(
         return isInDoubt(state) ? Action.DOUBT_AFTER_LEASE : Action.LET_EXPIRE;
     }
 
-    private static Action nextAction(AttemptState state, Replied replied) {
+    private static Action chooseNextAction(AttemptState state, Replied replied) {
         return switch (replied.action()) {
             case RELEASE, DOUBT, DOUBT_AFTER_LEASE -> {
                 if (replied.reply() != Reply.ALREADY_COMPLETED) {
@@ -365,7 +367,7 @@ public record CompletionPolicy(
 
     // The following methods choose what the caller gets.
 
-    private static CallerResult callerResult(AttemptState state) {
+    private static CallerResult chooseCallerResult(AttemptState state) {
         Optional<Replied> last = lastReply(state.store());
         if (last.equals(Optional.of(new Replied(Action.COMPLETE, Reply.NOT_OWNER)))) {
             return CallerResult.LEASE_LOST;
@@ -407,14 +409,16 @@ public record CompletionPolicy(
 
     // The following methods choose the outcome that the attempt's IdempotencyEvent reports.
 
-    private static Outcome event(AttemptState state, Replied last) {
+    private static Outcome chooseEvent(AttemptState state, Replied last) {
         return switch (last.action()) {
             case CONFIRM, CONFIRM_CLAIM ->
-                state.method().hasStarted() ? stored(state, state.result().latest()) : Outcome.FREED;
+                state.method().hasStarted()
+                        ? outcomeOfEntry(state, state.result().latest())
+                        : Outcome.FREED;
             case COMPLETE ->
                 ifApplied(
                         last.reply(),
-                        stored(
+                        outcomeOfEntry(
                                 state,
                                 state.result()
                                         .latest()
@@ -432,7 +436,7 @@ public record CompletionPolicy(
      * exception, the outcome is {@code EXECUTED}. If the transaction committed in spite of any other exception, the
      * outcome remains a failure.
      */
-    private static Outcome stored(AttemptState state, Optional<StoreEntry> entry) {
+    private static Outcome outcomeOfEntry(AttemptState state, Optional<StoreEntry> entry) {
         Outcome outcome = entry.map(StoreEntry::outcome).orElse(Outcome.EXECUTED);
         boolean isReplaced = state.response().response().content().isPresent()
                 && (outcome == Outcome.REJECTED || state.result() instanceof ResultState.Serialized);

@@ -83,11 +83,13 @@ public record ChildKeyUse(List<Entry> entries) {
     }
 
     public Bytes toBytes() {
-        return Bytes.of(
-                ofAllKeys().map(ChildKeyUse::single).orElseGet(this::list).array());
+        return Bytes.of(ofAllKeys()
+                .map(ChildKeyUse::writeSingle)
+                .orElseGet(this::writeList)
+                .array());
     }
 
-    private static ByteBuffer single(Entry entry) {
+    private static ByteBuffer writeSingle(Entry entry) {
         ByteBuffer content = ByteBuffer.allocate(entry.secondFingerprint().isPresent() ? LONG : SHORT)
                 .put((byte) 0)
                 .put((byte) (entry.isCertain() ? CERTAIN : 0))
@@ -96,7 +98,7 @@ public record ChildKeyUse(List<Entry> entries) {
         return content;
     }
 
-    private ByteBuffer list() {
+    private ByteBuffer writeList() {
         ByteBuffer content =
                 ByteBuffer.allocate(2 + entries.size() * ENTRY).put((byte) 0).put(LIST);
         for (Entry entry : entries) {
@@ -122,22 +124,22 @@ public record ChildKeyUse(List<Entry> entries) {
         ByteBuffer content = ByteBuffer.wrap(stored.toArray()).position(2);
         List<Entry> entries = new ArrayList<>();
         if (stored.length() == SHORT || stored.length() == LONG) {
-            Fingerprint first = fingerprint(content);
+            Fingerprint first = readFingerprint(content);
             Optional<Fingerprint> second =
-                    content.hasRemaining() ? Optional.of(fingerprint(content)) : Optional.empty();
+                    content.hasRemaining() ? Optional.of(readFingerprint(content)) : Optional.empty();
             entries.add(new Entry(OptionalLong.empty(), stored.byteAt(1) == CERTAIN, first, second));
         }
         while (stored.byteAt(1) == LIST && content.remaining() >= ENTRY) {
-            entries.add(entry(content));
+            entries.add(readEntry(content));
         }
         return appended(Optional.empty(), entries.stream());
     }
 
-    private static Entry entry(ByteBuffer content) {
+    private static Entry readEntry(ByteBuffer content) {
         int flags = content.get();
         long key = content.getLong();
-        Fingerprint first = fingerprint(content);
-        Fingerprint second = fingerprint(content);
+        Fingerprint first = readFingerprint(content);
+        Fingerprint second = readFingerprint(content);
         return new Entry(
                 (flags & HAS_KEY) == 0 ? OptionalLong.empty() : OptionalLong.of(key),
                 (flags & CERTAIN) != 0,
@@ -145,7 +147,7 @@ public record ChildKeyUse(List<Entry> entries) {
                 (flags & HAS_SECOND) == 0 ? Optional.empty() : Optional.of(second));
     }
 
-    private static Fingerprint fingerprint(ByteBuffer content) {
+    private static Fingerprint readFingerprint(ByteBuffer content) {
         byte[] bytes = new byte[Fingerprint.LENGTH];
         content.get(bytes);
         return new Fingerprint(Bytes.of(bytes));

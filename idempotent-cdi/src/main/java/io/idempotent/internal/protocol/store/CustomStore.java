@@ -38,18 +38,18 @@ public final class CustomStore implements IdempotencyStore {
 
     @Override
     public Acquisition acquire(Reservation reservation) {
-        return acquisition("acquire", () -> bean.acquire(reservation));
+        return runAcquisition("acquire", () -> bean.acquire(reservation));
     }
 
     @Override
     public Acquisition claim(Reservation reservation, Completion presumed) {
-        return acquisition("claim", () -> bean.claim(reservation, presumed));
+        return runAcquisition("claim", () -> bean.claim(reservation, presumed));
     }
 
     /** Lets an exception pass, because it may come from the predicate, which reads the client's request. */
     @Override
     public Acquisition inspect(Digest digest, Predicate<Fingerprint> matches) {
-        return reported("inspect", bean.inspect(digest, matches));
+        return reportHealth("inspect", bean.inspect(digest, matches));
     }
 
     /**
@@ -62,42 +62,42 @@ public final class CustomStore implements IdempotencyStore {
 
     @Override
     public Transition complete(Hold hold, Completion completion) {
-        return transition("complete", () -> bean.complete(hold, completion));
+        return runTransition("complete", () -> bean.complete(hold, completion));
     }
 
     @Override
     public Transition completeApart(Hold hold, Completion completion) {
-        return transition("completeApart", () -> bean.completeApart(hold, completion));
+        return runTransition("completeApart", () -> bean.completeApart(hold, completion));
     }
 
     @Override
     public Transition amend(Hold hold, Bytes outcome) {
-        return transition("amend", () -> bean.amend(hold, outcome));
+        return runTransition("amend", () -> bean.amend(hold, outcome));
     }
 
     @Override
     public Transition amendApart(Hold hold, Bytes outcome) {
-        return transition("amendApart", () -> bean.amendApart(hold, outcome));
+        return runTransition("amendApart", () -> bean.amendApart(hold, outcome));
     }
 
     @Override
     public Transition release(Hold hold) {
-        return transition("release", () -> bean.release(hold));
+        return runTransition("release", () -> bean.release(hold));
     }
 
     @Override
     public Transition revoke(Hold hold) {
-        return transition("revoke", () -> bean.revoke(hold));
+        return runTransition("revoke", () -> bean.revoke(hold));
     }
 
     @Override
     public Optional<JobRecords> jobRecords() {
-        return bean.jobRecords().map(this::watched);
+        return bean.jobRecords().map(this::watch);
     }
 
-    private JobRecords watched(JobRecords records) {
+    private JobRecords watch(JobRecords records) {
         return (digest, isOver, inCallersTransaction) ->
-                transition("expireIf", () -> records.expireIf(digest, isOver, inCallersTransaction));
+                runTransition("expireIf", () -> records.expireIf(digest, isOver, inCallersTransaction));
     }
 
     /** Reports no failure, because a probe would delay the next renewals. */
@@ -137,17 +137,17 @@ public final class CustomStore implements IdempotencyStore {
         return bean.completesInTransaction();
     }
 
-    private Acquisition acquisition(String name, Supplier<Acquisition> step) {
+    private Acquisition runAcquisition(String name, Supplier<Acquisition> step) {
         Acquisition reply;
         try {
             reply = step.get();
         } catch (RuntimeException thrown) {
             reply = Acquisition.unavailable(thrown);
         }
-        return reported(name, reply);
+        return reportHealth(name, reply);
     }
 
-    private Acquisition reported(String name, Acquisition reply) {
+    private Acquisition reportHealth(String name, Acquisition reply) {
         if (reply instanceof Acquisition.Refused rejected && rejected.cause().isPresent()) {
             health.failed(name, rejected.cause().get());
         } else {
@@ -156,7 +156,7 @@ public final class CustomStore implements IdempotencyStore {
         return reply;
     }
 
-    private Transition transition(String name, Supplier<Transition> step) {
+    private Transition runTransition(String name, Supplier<Transition> step) {
         Transition reply;
         try {
             reply = step.get();

@@ -43,7 +43,7 @@ public final class CustomStoreHealth {
 
     /** Probes the store, and returns whether it responds. Logs the beginning and the end of an outage. */
     public boolean probe() {
-        Optional<Throwable> failure = failureOfProbe();
+        Optional<Throwable> failure = probeForFailure();
         boolean wasDown = isDown.getAndSet(failure.isPresent());
         if (failure.isPresent() && !wasDown) {
             String text = "the store is down (" + failure.get()
@@ -55,7 +55,7 @@ public final class CustomStoreHealth {
         return failure.isEmpty();
     }
 
-    private Optional<Throwable> failureOfProbe() {
+    private Optional<Throwable> probeForFailure() {
         try {
             Acquisition reply = store.inspect(ABSENT, any -> true);
             if (reply.equals(Acquisition.Refused.MISMATCH)) {

@@ -100,7 +100,7 @@ public final class OneDatabase extends LazyDatabase implements Databases {
     public List<Problem> problems() {
         SchemaState found = state.get();
         wasUnbound = found == SchemaState.UNBOUND;
-        return found == SchemaState.SETTLED ? unusable(check()) : List.of();
+        return found == SchemaState.SETTLED ? datasourceProblems(check()) : List.of();
     }
 
     private List<String> check() {
@@ -114,7 +114,8 @@ public final class OneDatabase extends LazyDatabase implements Databases {
     protected OpenDatabase connect() {
         List<String> problems = check();
         OpenDatabase open = checked.map(factory)
-                .orElseThrow(() -> new IllegalStateException(failed(problems).toString()));
+                .orElseThrow(() ->
+                        new IllegalStateException(failedChecksProblem(problems).toString()));
         Background scheduler = Objects.requireNonNull(background);
         scheduler.repeatWhen(open.purge()::isDue, "A purge", PacedPurge.STEP_INTERVAL, open.purge()::step);
         open.reconciliation().startOn(scheduler, () -> !peers.reconcileInstead());
@@ -150,12 +151,12 @@ public final class OneDatabase extends LazyDatabase implements Databases {
         }
         SchemaState found = state.get();
         if (found == SchemaState.MISSING || found == SchemaState.UNREACHABLE) {
-            log(found == SchemaState.MISSING ? missing(problems) : failed(problems));
+            log(found == SchemaState.MISSING ? missingTablesProblem(problems) : failedChecksProblem(problems));
             return List.of();
         }
         // The database could not be opened, but its tables are not reported as missing now. A migration may have
         // created them just after that failure, so try to open the database once more.
-        return unusable(tryOpening());
+        return datasourceProblems(tryOpening());
     }
 
     void retry() {
@@ -174,7 +175,7 @@ public final class OneDatabase extends LazyDatabase implements Databases {
         // Log nothing if the library's tables appeared while this method tried to open the database. The problems may
         // only mean that the tables were still missing, and the next try shows whether they remain.
         if (!problems.isEmpty() && wasMissing == (state.get() == SchemaState.MISSING)) {
-            log(wasMissing ? missing(problems) : failed(problems));
+            log(wasMissing ? missingTablesProblem(problems) : failedChecksProblem(problems));
         }
     }
 
@@ -234,13 +235,13 @@ public final class OneDatabase extends LazyDatabase implements Databases {
         }
     }
 
-    private List<Problem> unusable(List<String> problems) {
+    private List<Problem> datasourceProblems(List<String> problems) {
         return problems.stream()
                 .map(text -> new Problem(Message.UNUSABLE_DATASOURCE, name.place(), text))
                 .toList();
     }
 
-    private Problem missing(List<String> problems) {
+    private Problem missingTablesProblem(List<String> problems) {
         return name.concerning(new Problem(
                 Message.MISSING_TABLES,
                 "idempotent.schema",
@@ -255,7 +256,7 @@ public final class OneDatabase extends LazyDatabase implements Databases {
         return peers.tolerateOutage() ? "" : " and readiness is down";
     }
 
-    private Problem failed(List<String> problems) {
+    private Problem failedChecksProblem(List<String> problems) {
         return new Problem(
                 Message.DATABASE_CHECKS_FAILED,
                 name.place(),

@@ -63,25 +63,25 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
             entries.values().removeIf(entry -> afterExpiry(entry).isEmpty());
         }
         Optional<Entry> last = Optional.ofNullable(entries.get(reservation.digest()));
-        Optional<Entry> present = present(reservation.digest());
+        Optional<Entry> present = expireAndFind(reservation.digest());
         if (present.isPresent()) {
-            return found(present.get(), reservation);
+            return replyToDuplicate(present.get(), reservation);
         }
         entries.put(reservation.digest(), Entry.inProgress(reservation, now()));
-        return acquired(reservation, last.filter(Entry::isUnfinished).isPresent());
+        return replyAcquired(reservation, last.filter(Entry::isUnfinished).isPresent());
     }
 
-    private static Acquisition acquired(Reservation reservation, boolean tookOver) {
+    private static Acquisition replyAcquired(Reservation reservation, boolean tookOver) {
         return new Acquisition.Acquired(reservation.hold(), tookOver);
     }
 
-    private Acquisition found(Entry present, Reservation reservation) {
+    private Acquisition replyToDuplicate(Entry present, Reservation reservation) {
         if (!reservation.matches(
                 present.fingerprint(), present.reservation().flatMap(Reservation::secondFingerprint))) {
             return Acquisition.Refused.MISMATCH;
         }
         if (present.heldBy(reservation.owner())) {
-            return acquired(reservation, false);
+            return replyAcquired(reservation, false);
         }
         return state(present);
     }
@@ -90,7 +90,7 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
     public Acquisition inspect(Digest digest, Predicate<Fingerprint> matches) {
         Optional<Entry> present;
         synchronized (this) {
-            present = present(digest);
+            present = expireAndFind(digest);
         }
         return present.map(entry -> matches.test(entry.fingerprint()) ? state(entry) : Acquisition.Refused.MISMATCH)
                 .orElseGet(() -> new Acquisition.InProgress(Duration.ZERO));
@@ -101,8 +101,8 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
             return Acquisition.Refused.IN_DOUBT;
         }
         return present.outcome()
-                .<Acquisition>map(outcome -> new Acquisition.Succeeded(outcome, remaining(present)))
-                .orElseGet(() -> new Acquisition.InProgress(remaining(present)));
+                .<Acquisition>map(outcome -> new Acquisition.Succeeded(outcome, timeLeft(present)))
+                .orElseGet(() -> new Acquisition.InProgress(timeLeft(present)));
     }
 
     @Override
@@ -112,7 +112,7 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
 
     private Renewal.Answer renew(Renewal renewal) {
         Hold hold = renewal.hold();
-        Optional<Entry> held = present(hold.digest()).filter(entry -> entry.heldBy(hold.owner()));
+        Optional<Entry> held = expireAndFind(hold.digest()).filter(entry -> entry.heldBy(hold.owner()));
         held.ifPresent(entry -> entries.put(hold.digest(), entry.until(after(renewal.lease()))));
         return held.isPresent() ? Renewal.Answer.CONFIRMED : Renewal.Answer.LOST;
     }
@@ -123,7 +123,7 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
      */
     @Override
     public synchronized Transition complete(Hold hold, Completion completion) {
-        Optional<Entry> present = present(hold.digest());
+        Optional<Entry> present = expireAndFind(hold.digest());
         if (present.filter(entry -> !entry.mayComplete(hold.owner())).isPresent()) {
             return Transition.NOT_OWNER;
         }
@@ -140,22 +140,22 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
     @Override
     public synchronized Transition amendApart(Hold hold, Bytes outcome) {
         Optional<Entry> done =
-                present(hold.digest()).filter(entry -> entry.mayComplete(hold.owner()) && !entry.isUnfinished());
+                expireAndFind(hold.digest()).filter(entry -> entry.mayComplete(hold.owner()) && !entry.isUnfinished());
         done.ifPresent(entry -> entries.put(hold.digest(), Entry.done(done, hold, outcome, entry.endsAtNanos())));
         return done.isPresent() ? Transition.APPLIED : Transition.NOT_OWNER;
     }
 
     @Override
     public synchronized Transition release(Hold hold) {
-        Optional<Entry> present = present(hold.digest());
+        Optional<Entry> present = expireAndFind(hold.digest());
         if (present.filter(entry -> !entry.heldBy(hold.owner())).isPresent()) {
-            return rejected(present.get(), hold);
+            return rejectTransition(present.get(), hold);
         }
         entries.remove(hold.digest());
         return Transition.APPLIED;
     }
 
-    private static Transition rejected(Entry entry, Hold hold) {
+    private static Transition rejectTransition(Entry entry, Hold hold) {
         return entry.owner().equals(hold.owner()) && entry.outcome().isPresent()
                 ? Transition.ALREADY_COMPLETED
                 : Transition.NOT_OWNER;
@@ -163,7 +163,7 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
 
     @Override
     public synchronized Transition doubt(Hold hold, Doubt reason, Duration askAfter) {
-        Optional<Entry> present = present(hold.digest());
+        Optional<Entry> present = expireAndFind(hold.digest());
         if (present.isEmpty()) {
             return Transition.NOT_OWNER;
         }
@@ -173,7 +173,7 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
             return Transition.APPLIED;
         }
         boolean again = entry.owner().equals(hold.owner()) && entry.doubt().isPresent();
-        return again ? Transition.APPLIED : rejected(entry, hold);
+        return again ? Transition.APPLIED : rejectTransition(entry, hold);
     }
 
     @Override
@@ -184,8 +184,8 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
 
     @Override
     public synchronized List<InDoubt> operations() {
-        Map<String, List<Instant>> since = inDoubt()
-                .map(this::seen)
+        Map<String, List<Instant>> since = findInDoubt()
+                .map(this::toInDoubtRecord)
                 .collect(Collectors.groupingBy(
                         InDoubtRecord::operation,
                         Collectors.mapping(InDoubtRecord::inDoubtSince, Collectors.toList())));
@@ -196,12 +196,12 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
 
     @Override
     public synchronized List<InDoubtRecord> due(String operation, int most) {
-        List<Entry> all = inDoubt().toList();
+        List<Entry> all = findInDoubt().toList();
         long now = now();
         return all.stream()
                 .filter(entry -> entry.dueIn(now) <= 0)
                 .sorted(Comparator.comparingLong(entry -> entry.dueIn(now)))
-                .map(this::seen)
+                .map(this::toInDoubtRecord)
                 .filter(one -> one.operation().equals(operation))
                 .limit(most)
                 .toList();
@@ -209,14 +209,14 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
 
     @Override
     public synchronized Optional<InDoubtRecord> claim(InDoubtRecord due, Duration turn) {
-        Optional<Entry> found = unchanged(due).filter(entry -> entry.dueIn(now()) <= 0);
+        Optional<Entry> found = findIfUnchanged(due).filter(entry -> entry.dueIn(now()) <= 0);
         found.ifPresent(entry -> entries.put(entry.digest(), entry.askedAgainAt(after(turn), due.timesAsked() + 1)));
         return found.map(entry -> due.askedOnceMore());
     }
 
     @Override
     public synchronized boolean settle(InDoubtRecord turn, ReconciliationDecision decision) {
-        Optional<Entry> found = unchanged(turn);
+        Optional<Entry> found = findIfUnchanged(turn);
         if (found.isEmpty()) {
             return false;
         }
@@ -228,13 +228,13 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
         return true;
     }
 
-    private Stream<Entry> inDoubt() {
+    private Stream<Entry> findInDoubt() {
         return List.copyOf(entries.keySet()).stream()
-                .flatMap(digest -> present(digest).stream())
+                .flatMap(digest -> expireAndFind(digest).stream())
                 .filter(entry -> entry.doubt().isPresent());
     }
 
-    private InDoubtRecord seen(Entry entry) {
+    private InDoubtRecord toInDoubtRecord(Entry entry) {
         return entry.seen(Clock.systemUTC().instant(), now());
     }
 
@@ -242,8 +242,8 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
      * Returns the current entry of a record, if the record has not changed since the snapshot {@code seen}. Unchanged
      * means that its outcome is still unknown, it has the same owner, and the reconciler has not been called again.
      */
-    private Optional<Entry> unchanged(InDoubtRecord seen) {
-        return present(seen.hold().digest())
+    private Optional<Entry> findIfUnchanged(InDoubtRecord seen) {
+        return expireAndFind(seen.hold().digest())
                 .filter(entry -> entry.owner().equals(seen.owner()))
                 .filter(entry -> entry.doubt().isPresent() && entry.timesAsked() == seen.timesAsked());
     }
@@ -317,7 +317,7 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
      * Returns the current record for a digest, after applying expiry. An expired record is removed, unless its call
      * must be reconciled; then it is marked as in doubt (outcome unknown).
      */
-    private Optional<Entry> present(Digest digest) {
+    private Optional<Entry> expireAndFind(Digest digest) {
         Optional<Entry> present = Optional.ofNullable(entries.get(digest)).flatMap(this::afterExpiry);
         keep(digest, present);
         return present;
@@ -337,7 +337,7 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
                 : Optional.empty();
     }
 
-    private Duration remaining(Entry entry) {
+    private Duration timeLeft(Entry entry) {
         return Duration.ofNanos(Math.max(0, entry.endsAtNanos() - now()));
     }
 

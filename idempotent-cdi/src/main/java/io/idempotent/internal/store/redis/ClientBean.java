@@ -77,7 +77,7 @@ final class ClientBean implements Supplier<RedissonClient> {
     }
 
     private RedissonClient produce() {
-        Set<Thread> earlierThreads = redissonThreads();
+        Set<Thread> earlierThreads = findRedissonThreads();
         try {
             RedissonClient bean = producer.get();
             // A bean with a normal scope is produced only by its first call.
@@ -86,7 +86,7 @@ final class ClientBean implements Supplier<RedissonClient> {
             failure = null;
             return bean;
         } catch (RuntimeException thrown) {
-            Set<Thread> newThreads = redissonThreads();
+            Set<Thread> newThreads = findRedissonThreads();
             newThreads.removeAll(earlierThreads);
             failure = new Failure(thrown, ticker.getAsLong(), newThreads);
             throw thrown;
@@ -94,7 +94,7 @@ final class ClientBean implements Supplier<RedissonClient> {
     }
 
     /** A client's threads belong to the group of the thread that has created the client. */
-    private static Set<Thread> redissonThreads() {
+    private static Set<Thread> findRedissonThreads() {
         Thread[] ofThisGroup = new Thread[2 * Thread.activeCount() + 1];
         int count = Thread.enumerate(ofThisGroup);
         Set<Thread> found = new HashSet<>();

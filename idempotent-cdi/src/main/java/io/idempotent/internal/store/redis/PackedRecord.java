@@ -60,14 +60,14 @@ final class PackedRecord {
     private PackedRecord() {}
 
     static byte[] inProgress(Hold hold) {
-        return begun(IN_PROGRESS_VERSION, IN_PROGRESS, hold.fingerprint(), OWNER_LENGTH)
+        return beginRecord(IN_PROGRESS_VERSION, IN_PROGRESS, hold.fingerprint(), OWNER_LENGTH)
                 .putLong(hold.owner().id().getMostSignificantBits())
                 .putLong(hold.owner().id().getLeastSignificantBits())
                 .array();
     }
 
     static byte[] succeeded(Hold hold, Bytes outcome) {
-        ByteBuffer head = begun(
+        ByteBuffer head = beginRecord(
                         SUCCEEDED_VERSION, SUCCEEDED, hold.fingerprint(), OWNER_PREFIX_LENGTH + outcome.length())
                 .putInt((int) (hold.owner().id().getMostSignificantBits() >>> Integer.SIZE));
         return outcome.appendTo(head).array();
@@ -157,7 +157,7 @@ final class PackedRecord {
     /**
      * Allocates the buffer for a record and writes the common header. The buffer has room for {@code rest} more bytes.
      */
-    private static ByteBuffer begun(byte version, byte state, Fingerprint fingerprint, int rest) {
+    private static ByteBuffer beginRecord(byte version, byte state, Fingerprint fingerprint, int rest) {
         return fingerprint
                 .value()
                 .appendTo(ByteBuffer.allocate(FIXED + rest).put(version).put(state));

@@ -115,13 +115,13 @@ public final class RedisBackend implements AutoCloseable {
     static Config config(Settings.Redis settings, Optional<Integer> connections) {
         Scripts.requirePrefix(settings.keyPrefix());
         Config config = settings.configFile()
-                .map(RedisBackend::parsed)
-                .orElseGet(() -> singleServer(
+                .map(RedisBackend::parseConfig)
+                .orElseGet(() -> configureSingleServer(
                         settings.address().orElseThrow(), settings.timeout(), connections.orElse(MAX_CONNECTIONS)));
         return config.setLazyInitialization(true);
     }
 
-    private static Config parsed(String file) {
+    private static Config parseConfig(String file) {
         String yaml;
         try {
             yaml = Files.readString(Path.of(file));
@@ -139,7 +139,7 @@ public final class RedisBackend implements AutoCloseable {
         }
     }
 
-    private static Config singleServer(String address, Duration timeout, int connections) {
+    private static Config configureSingleServer(String address, Duration timeout, int connections) {
         Matcher parts = ADDRESS.matcher(address);
         if (!parts.matches() || !isPort(Integer.parseInt(parts.group("port")))) {
             throw new IllegalArgumentException("idempotent.redis.address must be redis://host:port");
@@ -266,14 +266,14 @@ public final class RedisBackend implements AutoCloseable {
         try {
             return task.get();
         } catch (ExecutionException failed) {
-            throw unchecked(failed);
+            throw toUnchecked(failed);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("Interrupted while a Redis client is started", stopped);
         }
     }
 
-    private static RuntimeException unchecked(ExecutionException failed) {
+    private static RuntimeException toUnchecked(ExecutionException failed) {
         Throwable cause = failed.getCause();
         if (cause instanceof Error error) {
             throw error;

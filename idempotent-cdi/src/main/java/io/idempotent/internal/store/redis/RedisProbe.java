@@ -103,7 +103,7 @@ public final class RedisProbe {
     public void ask() {
         Duration limit = isKnown.get() || timeout.compareTo(FIRST_PROBE_TIMEOUT) > 0 ? timeout : FIRST_PROBE_TIMEOUT;
         try {
-            reply(System.nanoTime() + limit.toNanos()).get(limit.toNanos(), TimeUnit.NANOSECONDS);
+            sendProbe(System.nanoTime() + limit.toNanos()).get(limit.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException silence) {
             throw new IllegalStateException("no reply within " + limit.toMillis() + " ms", silence);
         } catch (Exception failure) {
@@ -133,7 +133,7 @@ public final class RedisProbe {
      * For a cluster, one reply is enough, because one failed node is no reason to stop using the others. Any other
      * server must reply for every key.
      */
-    private CompletableFuture<?> reply(long until) {
+    private CompletableFuture<?> sendProbe(long until) {
         RScript script = client.get().getScript(ByteArrayCodec.INSTANCE);
         boolean isCluster = client.get().getConfig().isClusterConfig();
         List<CompletableFuture<Object>> replies = new ArrayList<>();
@@ -201,7 +201,7 @@ public final class RedisProbe {
     static List<String> warnings(RedissonClient client) {
         try {
             Set<String> warnings = new LinkedHashSet<>();
-            infos(client).forEach(info -> warnings.addAll(warnings(info)));
+            readInfos(client).forEach(info -> warnings.addAll(warnings(info)));
             return List.copyOf(warnings);
         } catch (Throwable forbidden) {
             RedisSender.debug("Redis did not reply to INFO", forbidden);
@@ -213,7 +213,7 @@ public final class RedisProbe {
         }
     }
 
-    private static List<String> infos(RedissonClient client) {
+    private static List<String> readInfos(RedissonClient client) {
         List<String> infos = new ArrayList<>();
         client.getScript(ByteArrayCodec.INSTANCE)
                 .<Object>eval(
@@ -236,14 +236,14 @@ public final class RedisProbe {
                     + ", not noeviction. A call whose record was evicted can run again where Redis is the only store");
         }
         String version = facts.getOrDefault("redis_version", "unknown");
-        if (!recent(version)) {
+        if (!isRecent(version)) {
             warnings.add("Redis " + version + " is older than " + OLDEST_MAJOR + "." + OLDEST_MINOR
                     + ", the oldest version that is supported");
         }
         return warnings;
     }
 
-    private static boolean recent(String version) {
+    private static boolean isRecent(String version) {
         Matcher numbers = VERSION.matcher(version);
         if (!numbers.matches()) {
             return false;

@@ -74,7 +74,7 @@ final class RedisRenewal {
         }
         // Renew the leases in groups, with one script per group. If Redis rejects a group's script, its leases get the
         // provisional result LOST. Each lease with that result is then retried in a script of its own.
-        List<Renewal.Answer> results = new ArrayList<>(ask(groups(renewals, together), Renewal.Answer.LOST));
+        List<Renewal.Answer> results = new ArrayList<>(ask(splitIntoGroups(renewals, together), Renewal.Answer.LOST));
         List<Integer> lost = IntStream.range(0, results.size())
                 .filter(i -> results.get(i) == Renewal.Answer.LOST)
                 .boxed()
@@ -93,10 +93,10 @@ final class RedisRenewal {
     }
 
     private List<Renewal.Answer> askEach(List<Renewal> renewals) {
-        return ask(groups(renewals, ONE_SLOT_EACH), Renewal.Answer.UNKNOWN);
+        return ask(splitIntoGroups(renewals, ONE_SLOT_EACH), Renewal.Answer.UNKNOWN);
     }
 
-    private static List<List<Renewal>> groups(List<Renewal> renewals, int together) {
+    private static List<List<Renewal>> splitIntoGroups(List<Renewal> renewals, int together) {
         List<List<Renewal>> groups = new ArrayList<>();
         for (int from = 0; from < renewals.size(); from += together) {
             groups.add(renewals.subList(from, Math.min(from + together, renewals.size())));
@@ -115,7 +115,7 @@ final class RedisRenewal {
         awaitAll(replies, until);
         List<Renewal.Answer> results = new ArrayList<>();
         for (int i = 0; i < groups.size(); i++) {
-            results.addAll(results(replies.get(i), groups.get(i).size(), whenRejected));
+            results.addAll(readResults(replies.get(i), groups.get(i).size(), whenRejected));
         }
         return results;
     }
@@ -129,7 +129,7 @@ final class RedisRenewal {
         }
     }
 
-    private static List<Renewal.Answer> results(
+    private static List<Renewal.Answer> readResults(
             CompletableFuture<@Nullable List<?>> reply, int asked, Renewal.Answer whenRejected) {
         if (!reply.isDone()) {
             return Collections.nCopies(asked, Renewal.Answer.UNKNOWN);

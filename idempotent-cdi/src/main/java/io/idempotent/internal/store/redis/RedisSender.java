@@ -71,7 +71,7 @@ final class RedisSender implements AutoCloseable {
     }
 
     /** Examines the client at its first use, because the application's bean may not be usable at startup. */
-    private RScript scripts() {
+    private RScript getOrCreateScripts() {
         RScript known = scripts;
         if (known == null) {
             known = client.get().getScript(ByteArrayCodec.INSTANCE);
@@ -123,8 +123,8 @@ final class RedisSender implements AutoCloseable {
      * shared connection has failed. Pass the future to {@link #awaitOrResend}, which resends the request in that case.
      */
     CompletableFuture<@Nullable List<?>> send(Step step) {
-        return withoutThreadLocals(() -> {
-            SharedConnection connection = connection(step);
+        return sendWithoutThreadLocals(() -> {
+            SharedConnection connection = getOrOpenConnection(step);
             CompletableFuture<@Nullable List<?>> shared = connection == null ? null : connection.send(step);
             return shared == null ? byScript(step) : shared;
         });
@@ -182,10 +182,11 @@ final class RedisSender implements AutoCloseable {
     CompletableFuture<@Nullable List<?>> byScript(Step step) {
         boolean interrupted = Thread.currentThread().isInterrupted();
         try {
-            return withoutThreadLocals(() -> retryOnNoScript(() -> eval(step))).thenApply(reply -> {
-                isConnected = true;
-                return step.checked(reply);
-            });
+            return sendWithoutThreadLocals(() -> retryOnNoScript(() -> eval(step)))
+                    .thenApply(reply -> {
+                        isConnected = true;
+                        return step.checked(reply);
+                    });
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
@@ -201,7 +202,7 @@ final class RedisSender implements AutoCloseable {
      * <p>If the thread had Netty thread locals before, nothing is removed. Those may belong to the application, and
      * Netty can only remove all of them at once.
      */
-    private static <T> T withoutThreadLocals(Supplier<T> sending) {
+    private static <T> T sendWithoutThreadLocals(Supplier<T> sending) {
         boolean hadSome = Thread.currentThread() instanceof FastThreadLocalThread || FastThreadLocal.size() > 0;
         try {
             return sending.get();
@@ -228,7 +229,7 @@ final class RedisSender implements AutoCloseable {
     }
 
     private CompletableFuture<Object> eval(Step step) {
-        return scripts()
+        return getOrCreateScripts()
                 .<Object>evalAsync(
                         RScript.Mode.READ_WRITE,
                         step.script().text(),
@@ -238,7 +239,7 @@ final class RedisSender implements AutoCloseable {
                 .toCompletableFuture();
     }
 
-    private @Nullable SharedConnection connection(Step step) {
+    private @Nullable SharedConnection getOrOpenConnection(Step step) {
         ConnectionManager manager = nodes;
         if (manager == null || !isConnected) {
             return null;
@@ -246,14 +247,14 @@ final class RedisSender implements AutoCloseable {
         try {
             String name = step.names().get(0);
             MasterSlaveEntry entry = manager.getWriteEntry(manager.calcSlot(name));
-            return entry == null ? null : connection(entry.getClient(), name);
+            return entry == null ? null : getOrOpenConnection(entry.getClient(), name);
         } catch (LinkageError other) {
             fallBack(OTHER_INTERNALS + other.getClass().getName());
             return null;
         }
     }
 
-    private @Nullable SharedConnection connection(RedisClient node, String name) {
+    private @Nullable SharedConnection getOrOpenConnection(RedisClient node, String name) {
         SharedConnection present = connections.get(node);
         if (present != null && !present.isToBeReplaced()) {
             return present;

@@ -114,7 +114,7 @@ public final class RedisStore implements IdempotencyStore, RecordCache, JobStore
     @Override
     public Transition complete(Hold hold, Completion completion) {
         if (completion.outcome().isPresent()) {
-            return transition(scripts.complete(hold, completion.outcome().get(), completion.retention()));
+            return executeTransition(scripts.complete(hold, completion.outcome().get(), completion.retention()));
         }
         // There is no outcome to store, so the key is released instead. If this attempt has already completed the
         // record, for example because a command ran twice, the record stays and the request counts as successful.
@@ -124,12 +124,12 @@ public final class RedisStore implements IdempotencyStore, RecordCache, JobStore
 
     @Override
     public Transition amendApart(Hold hold, Bytes outcome) {
-        return transition(scripts.amend(hold, outcome));
+        return executeTransition(scripts.amend(hold, outcome));
     }
 
     @Override
     public Transition release(Hold hold) {
-        return transition(scripts.release(hold));
+        return executeTransition(scripts.release(hold));
     }
 
     /** Returns empty, because Redis deletes a record when it expires. */
@@ -140,7 +140,7 @@ public final class RedisStore implements IdempotencyStore, RecordCache, JobStore
 
     @Override
     public boolean expire(Hold hold) {
-        return transition(scripts.expire(hold)) == Transition.APPLIED;
+        return executeTransition(scripts.expire(hold)) == Transition.APPLIED;
     }
 
     @Override
@@ -152,7 +152,7 @@ public final class RedisStore implements IdempotencyStore, RecordCache, JobStore
                         return Transition.APPLIED;
                     }
                     return isOver.test(new LastRun(done.outcome(), done.remainingRetention(), Optional.empty()))
-                            ? transition(scripts.expire(PackedRecord.holdOf(digest, (byte[]) reply.get(0))))
+                            ? executeTransition(scripts.expire(PackedRecord.holdOf(digest, (byte[]) reply.get(0))))
                             : Transition.NOT_OWNER;
                 },
                 Transition::unavailable,
@@ -161,12 +161,12 @@ public final class RedisStore implements IdempotencyStore, RecordCache, JobStore
 
     @Override
     public Transition evict(Hold record) {
-        return transition(scripts.evict(record));
+        return executeTransition(scripts.evict(record));
     }
 
     @Override
     public Transition overwrite(Hold record, Duration retention) {
-        return transition(scripts.overwrite(record, retention));
+        return executeTransition(scripts.overwrite(record, retention));
     }
 
     @Override
@@ -179,7 +179,7 @@ public final class RedisStore implements IdempotencyStore, RecordCache, JobStore
         }
     }
 
-    private Transition transition(Step step) {
+    private Transition executeTransition(Step step) {
         return execute(
                 step, PackedRecord::transition, Transition::unavailable, unknown -> resendIfAbandoned(unknown, step));
     }
@@ -199,7 +199,7 @@ public final class RedisStore implements IdempotencyStore, RecordCache, JobStore
         try {
             sent = sender.send(step);
         } catch (Throwable notSent) {
-            return unavailable.apply(redacted(notSent));
+            return unavailable.apply(redact(notSent));
         }
         try {
             sent = sender.awaitOrResend(step, sent, until);
@@ -207,7 +207,7 @@ public final class RedisStore implements IdempotencyStore, RecordCache, JobStore
             return read.apply(Objects.requireNonNull(reply));
         } catch (Throwable failure) {
             unknown.accept(sent);
-            return unavailable.apply(redacted(failure));
+            return unavailable.apply(redact(failure));
         }
     }
 
@@ -215,7 +215,7 @@ public final class RedisStore implements IdempotencyStore, RecordCache, JobStore
      * Returns a substitute for a client exception, with only its class name and stack trace. The original message
      * contains the record's key and the data that was sent.
      */
-    private static Throwable redacted(Throwable failure) {
+    private static Throwable redact(Throwable failure) {
         Throwable own = RedisSender.unwrapped(failure);
         Throwable substitute = new IllegalStateException(
                 "Redis gave no clear reply: " + own.getClass().getName());

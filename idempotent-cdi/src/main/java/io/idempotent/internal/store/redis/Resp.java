@@ -48,28 +48,28 @@ final class Resp {
 
     /** Writes the header of a Redis command. {@code words} counts the command's name and its arguments. */
     static void begin(ByteBuf out, int words) {
-        length(out, '*', words);
+        writeLength(out, '*', words);
     }
 
     static void word(ByteBuf out, byte[] word) {
-        length(out, '$', word.length);
+        writeLength(out, '$', word.length);
         end(out.writeBytes(word));
     }
 
     static void word(ByteBuf out, String ascii) {
-        length(out, '$', ascii.length());
+        writeLength(out, '$', ascii.length());
         ByteBufUtil.writeAscii(out, ascii);
         end(out);
     }
 
-    private static void length(ByteBuf out, char type, int length) {
-        digits(out.writeByte(type), length);
+    private static void writeLength(ByteBuf out, char type, int length) {
+        writeDigits(out.writeByte(type), length);
         end(out);
     }
 
-    private static void digits(ByteBuf out, int number) {
+    private static void writeDigits(ByteBuf out, int number) {
         if (number >= 10) {
-            digits(out, number / 10);
+            writeDigits(out, number / 10);
         }
         out.writeByte('0' + number % 10);
     }
@@ -86,14 +86,14 @@ final class Resp {
      */
     static @Nullable Object read(ByteBuf in) {
         int begin = in.readerIndex();
-        Object reply = next(in, 0);
+        Object reply = readNext(in, 0);
         if (reply == INCOMPLETE) {
             in.readerIndex(begin);
         }
         return reply;
     }
 
-    private static @Nullable Object next(ByteBuf in, int depth) {
+    private static @Nullable Object readNext(ByteBuf in, int depth) {
         int end = in.indexOf(in.readerIndex(), in.writerIndex(), (byte) '\n');
         if (end < 0) {
             require(in.readableBytes() < LONGEST_LINE);
@@ -101,23 +101,23 @@ final class Resp {
         }
         byte type = in.readByte();
         return switch (type) {
-            case ':' -> number(in, end);
-            case '$' -> bytes(in, number(in, end));
-            case '*' -> list(in, number(in, end), depth + 1);
-            case '+' -> text(in, end);
+            case ':' -> readNumber(in, end);
+            case '$' -> readBulkString(in, readNumber(in, end));
+            case '*' -> readList(in, readNumber(in, end), depth + 1);
+            case '+' -> readText(in, end);
             case '-' -> {
-                text(in, end);
+                readText(in, end);
                 yield ERROR;
             }
             case '_' -> {
-                require(text(in, end).length == 0);
+                require(readText(in, end).length == 0);
                 yield null;
             }
             default -> throw new CorruptedFrameException("Not a Redis reply");
         };
     }
 
-    private static byte[] text(ByteBuf in, int end) {
+    private static byte[] readText(ByteBuf in, int end) {
         require(end > in.readerIndex());
         byte[] text = new byte[end - in.readerIndex() - 1];
         in.readBytes(text);
@@ -125,7 +125,7 @@ final class Resp {
         return text;
     }
 
-    private static long number(ByteBuf in, int end) {
+    private static long readNumber(ByteBuf in, int end) {
         boolean negative = in.getByte(in.readerIndex()) == '-';
         int digits = end - 1 - in.readerIndex() - (negative ? 1 : 0);
         require(digits > 0 && digits < 19);
@@ -140,29 +140,29 @@ final class Resp {
         return negative ? -number : number;
     }
 
-    private static byte[] bytesOf(ByteBuf in, int length) {
+    private static byte[] readBytes(ByteBuf in, int length) {
         byte[] bytes = new byte[length];
         in.readBytes(bytes);
         requireEnd(in);
         return bytes;
     }
 
-    private static @Nullable Object bytes(ByteBuf in, long length) {
+    private static @Nullable Object readBulkString(ByteBuf in, long length) {
         require(length >= -1 && length <= Integer.MAX_VALUE - 2);
         if (length < 0) {
             return null;
         }
-        return in.readableBytes() < length + 2 ? INCOMPLETE : bytesOf(in, (int) length);
+        return in.readableBytes() < length + 2 ? INCOMPLETE : readBytes(in, (int) length);
     }
 
-    private static @Nullable Object list(ByteBuf in, long size, int depth) {
+    private static @Nullable Object readList(ByteBuf in, long size, int depth) {
         require(size >= -1 && size <= Integer.MAX_VALUE && depth <= DEEPEST_LIST);
         if (size < 0) {
             return null;
         }
         List<@Nullable Object> parts = new ArrayList<>();
         while (parts.size() < size) {
-            Object part = next(in, depth);
+            Object part = readNext(in, depth);
             if (part == INCOMPLETE) {
                 return INCOMPLETE;
             }

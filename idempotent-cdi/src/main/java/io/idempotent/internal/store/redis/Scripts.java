@@ -292,19 +292,23 @@ final class Scripts {
 
     Step complete(Hold hold, Bytes outcome, Duration retention) {
         return transition(
-                "complete", hold, List.of(PackedRecord.inProgress(hold), completed(hold, outcome), millis(retention)));
+                "complete",
+                hold,
+                List.of(PackedRecord.inProgress(hold), packCompletedRecord(hold, outcome), millis(retention)));
     }
 
     Step amend(Hold hold, Bytes outcome) {
-        return transition("amend", hold, List.of(PackedRecord.inProgress(hold), completed(hold, outcome)));
+        return transition("amend", hold, List.of(PackedRecord.inProgress(hold), packCompletedRecord(hold, outcome)));
     }
 
     Step release(Hold hold) {
-        return transition("release", hold, List.of(PackedRecord.inProgress(hold), completed(hold, Bytes.empty())));
+        return transition(
+                "release", hold, List.of(PackedRecord.inProgress(hold), packCompletedRecord(hold, Bytes.empty())));
     }
 
     Step expire(Hold hold) {
-        return transition("expire", hold, List.of(PackedRecord.inProgress(hold), completed(hold, Bytes.empty())));
+        return transition(
+                "expire", hold, List.of(PackedRecord.inProgress(hold), packCompletedRecord(hold, Bytes.empty())));
     }
 
     Step evict(Hold hold) {
@@ -318,7 +322,7 @@ final class Scripts {
                 List.of(PackedRecord.inProgress(hold), PackedRecord.marker(hold), millis(retention)));
     }
 
-    private byte[] completed(Hold hold, Bytes outcome) {
+    private byte[] packCompletedRecord(Hold hold, Bytes outcome) {
         return identity.equals(NO_IDENTITY) ? PackedRecord.succeeded(hold, outcome) : PackedRecord.marker(hold);
     }
 

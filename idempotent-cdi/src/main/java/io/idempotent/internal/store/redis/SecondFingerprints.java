@@ -69,7 +69,7 @@ final class SecondFingerprints {
         }
         Duration time = reservation.retention().plus(reservation.lease()).plus(LONG_CALL);
         Step save = scripts.saveSecond(reservation.digest(), second.get(), time);
-        CompletableFuture<@Nullable List<?>> sent = sent(save);
+        CompletableFuture<@Nullable List<?>> sent = send(save);
         Acquisition reply = acquire.apply(matches);
         try {
             await(save, sent, until);
@@ -82,10 +82,10 @@ final class SecondFingerprints {
     }
 
     private boolean isSaved(Step find, long until) {
-        return await(find, sent(find), until).get(0).equals(1L);
+        return await(find, send(find), until).get(0).equals(1L);
     }
 
-    private CompletableFuture<@Nullable List<?>> sent(Step step) {
+    private CompletableFuture<@Nullable List<?>> send(Step step) {
         try {
             return sender.send(step);
         } catch (RuntimeException notSent) {

@@ -140,7 +140,7 @@ class SharedConnection extends ByteToMessageDecoder {
         if (isClosed()) {
             made.close();
         } else {
-            made.eventLoop().execute(() -> handshake(made, name));
+            made.eventLoop().execute(() -> sendHandshake(made, name));
         }
     }
 
@@ -149,7 +149,7 @@ class SharedConnection extends ByteToMessageDecoder {
      * {@code PING} with a random value. The connection is ready when Redis echoes that value, because by then all
      * replies to Redisson's own commands have arrived.
      */
-    private void handshake(Channel made, String name) {
+    private void sendHandshake(Channel made, String name) {
         new DaemonThreads("redis").newThread(() -> watch(made)).start();
         List<ChannelHandler> former = List.copyOf(made.pipeline().toMap().values());
         made.pipeline().addLast(this);
@@ -405,7 +405,7 @@ class SharedConnection extends ByteToMessageDecoder {
             return;
         }
         if (isReady) {
-            replied(reply);
+            handleReply(reply);
         } else if (reply instanceof byte[] text) {
             if (Arrays.equals(text, PROBE)) {
                 hasSetGet = true;
@@ -414,7 +414,7 @@ class SharedConnection extends ByteToMessageDecoder {
         }
     }
 
-    private void replied(@Nullable Object reply) {
+    private void handleReply(@Nullable Object reply) {
         Flush first = inFlight.element();
         first.replies.add(reply);
         if (first.isComplete()) {

@@ -23,7 +23,7 @@ final class SharingCheck {
     private SharingCheck() {}
 
     static Optional<String> obstacle(RedisClientConfig node) {
-        return obstacle(version(), node);
+        return obstacle(readVersion(), node);
     }
 
     static Optional<String> obstacle(String version, RedisClientConfig node) {
@@ -41,7 +41,7 @@ final class SharingCheck {
      * Returns Redisson's version from its jar's manifest, or else from its {@code pom.properties}. A shaded jar has the
      * application's manifest, but usually retains that Maven file.
      */
-    private static String version() {
+    private static String readVersion() {
         Package jar = Redisson.class.getPackage();
         if ("Redisson".equals(jar.getImplementationTitle()) && jar.getImplementationVersion() != null) {
             return jar.getImplementationVersion();

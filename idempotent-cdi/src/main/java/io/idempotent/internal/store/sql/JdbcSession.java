@@ -116,24 +116,24 @@ final class JdbcSession implements Session, AutoCloseable {
 
     @Override
     public int update(Sql statement, Parameters parameters) throws SQLException {
-        NamedSql sql = parsed(statement);
+        NamedSql sql = prepareSql(statement);
         return execute(sql, sql.textFor(parameters), List.of(parameters), database.dialect()::executeUpdate);
     }
 
     @Override
     public void insertAll(Sql statement, List<Parameters> rows) throws SQLException {
-        NamedSql sql = parsed(statement);
+        NamedSql sql = prepareSql(statement);
         execute(sql, sql.textForRows(rows.size()), rows, PreparedStatement::executeUpdate);
     }
 
     @Override
     public <T> List<T> insertAll(Sql statement, SqlFunction<ResultSet, T> reader, List<Parameters> rows)
             throws SQLException {
-        NamedSql sql = parsed(statement);
-        return execute(sql, sql.textForRows(rows.size()), rows, ready -> rows(ready, reader));
+        NamedSql sql = prepareSql(statement);
+        return execute(sql, sql.textForRows(rows.size()), rows, ready -> readRows(ready, reader));
     }
 
-    private NamedSql parsed(Sql statement) throws SQLException {
+    private NamedSql prepareSql(Sql statement) throws SQLException {
         if (!isOwn) {
             return database.statements().inCallersTransaction(statement);
         }
@@ -146,17 +146,19 @@ final class JdbcSession implements Session, AutoCloseable {
 
     @Override
     public OptionalLong insert(Sql statement, Parameters parameters) throws SQLException {
-        NamedSql sql = parsed(statement);
+        NamedSql sql = prepareSql(statement);
         try (PreparedStatement prepared = connection.prepareStatement(sql.text(), new String[] {"id"})) {
             return bindAndExecute(
                     sql,
                     prepared,
                     List.of(parameters),
-                    ready -> ready.executeUpdate() == 0 ? OptionalLong.empty() : OptionalLong.of(generated(ready)));
+                    ready -> ready.executeUpdate() == 0
+                            ? OptionalLong.empty()
+                            : OptionalLong.of(readGeneratedKey(ready)));
         }
     }
 
-    private static long generated(PreparedStatement statement) throws SQLException {
+    private static long readGeneratedKey(PreparedStatement statement) throws SQLException {
         try (ResultSet keys = statement.getGeneratedKeys()) {
             if (!keys.next()) {
                 throw new SQLException("The database does not return the id that it gave to a row");
@@ -173,11 +175,12 @@ final class JdbcSession implements Session, AutoCloseable {
 
     @Override
     public <T> List<T> find(Sql query, SqlFunction<ResultSet, T> reader, Parameters parameters) throws SQLException {
-        NamedSql sql = parsed(query);
-        return execute(sql, sql.textFor(parameters), List.of(parameters), ready -> rows(ready, reader));
+        NamedSql sql = prepareSql(query);
+        return execute(sql, sql.textFor(parameters), List.of(parameters), ready -> readRows(ready, reader));
     }
 
-    private static <T> List<T> rows(PreparedStatement statement, SqlFunction<ResultSet, T> reader) throws SQLException {
+    private static <T> List<T> readRows(PreparedStatement statement, SqlFunction<ResultSet, T> reader)
+            throws SQLException {
         try (ResultSet found = statement.executeQuery()) {
             List<T> rows = new ArrayList<>();
             while (found.next()) {
@@ -209,7 +212,7 @@ final class JdbcSession implements Session, AutoCloseable {
             for (String name : sql.names()) {
                 Object value = row.get(name);
                 for (Object element : value instanceof List<?> list ? list : List.of(value)) {
-                    dialect.bind(statement, ++index, name, stored(element));
+                    dialect.bind(statement, ++index, name, toColumnValue(element));
                 }
             }
         }
@@ -223,12 +226,12 @@ final class JdbcSession implements Session, AutoCloseable {
     /**
      * Converts a parameter value to the form that its column stores, and encodes text for the tables' character set.
      */
-    private Object stored(Object value) {
+    private Object toColumnValue(Object value) {
         if (value instanceof Parameters.Array array) {
-            return array.elements().stream().map(this::stored).toList();
+            return array.elements().stream().map(this::toColumnValue).toList();
         }
         if (value instanceof Optional<?> optional && optional.isPresent()) {
-            return stored(optional.get());
+            return toColumnValue(optional.get());
         }
         if (value instanceof Row.OfMethod flag) {
             return database.isMethod(flag.operation()) ? 1 : 0;

@@ -31,7 +31,7 @@ public record LostCommits(SqlDatabase database) {
             return work.apply(session);
         });
         if (!removes(marker)) {
-            throw lost();
+            throw lostCommitError();
         }
         return result;
     }
@@ -57,13 +57,13 @@ public record LostCommits(SqlDatabase database) {
         try {
             boolean isCommitted =
                     database.retrying(any -> !Thread.currentThread().isInterrupted(), proof);
-            return isCommitted ? Transition.APPLIED : Transition.unavailable(lost());
+            return isCommitted ? Transition.APPLIED : Transition.unavailable(lostCommitError());
         } catch (Exception failure) {
-            return Transition.unavailable(lost().initCause(database.reported(failure)));
+            return Transition.unavailable(lostCommitError().initCause(database.reported(failure)));
         }
     }
 
-    private static SQLException lost() {
+    private static SQLException lostCommitError() {
         return new SQLException("The database does not confirm the commit", RESOLUTION_UNKNOWN);
     }
 }

@@ -353,7 +353,7 @@ public record Row(
         }
         StringBuilder sanitized = new StringBuilder();
         text.codePoints()
-                .map(character -> storable(character) ? character : REPLACEMENT)
+                .map(character -> isStorable(character) ? character : REPLACEMENT)
                 .takeWhile(character -> sanitized.length() + Character.charCount(character) <= length)
                 .forEach(sanitized::appendCodePoint);
         return new Text(sanitized.toString(), length);
@@ -365,14 +365,14 @@ public record Row(
      */
     private static boolean isPlain(String text) {
         for (int i = 0; i < text.length(); i++) {
-            if (!storable(text.charAt(i))) {
+            if (!isStorable(text.charAt(i))) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean storable(int character) {
+    private static boolean isStorable(int character) {
         return !Character.isISOControl(character) && Character.getType(character) != Character.SURROGATE;
     }
 

@@ -55,25 +55,25 @@ final class SqlAcquisition {
      * @param readsFirst whether a read outside any transaction precedes the insert
      */
     Acquisition run(Callable<Boolean> readsFirst) {
-        return once(readsFirst, failure -> once(readsFirst, this::unavailable));
+        return tryOnce(readsFirst, failure -> tryOnce(readsFirst, this::reportUnavailable));
     }
 
     /**
      * Makes one try to reserve the key. If the try ends in a lock timeout although no call holds this key,
      * {@code ifKeyIsUnlocked} supplies the reply.
      */
-    private Acquisition once(Callable<Boolean> readsFirst, Function<Exception, Acquisition> ifKeyIsUnlocked) {
+    private Acquisition tryOnce(Callable<Boolean> readsFirst, Function<Exception, Acquisition> ifKeyIsUnlocked) {
         try {
-            return rounds(readsFirst.call());
+            return reserveInRounds(readsFirst.call());
         } catch (Exception failure) {
-            return afterFailure(failure).orElseGet(() -> ifKeyIsUnlocked.apply(failure));
+            return recoverFromFailure(failure).orElseGet(() -> ifKeyIsUnlocked.apply(failure));
         }
     }
 
-    private Acquisition rounds(boolean readsFirst) throws Exception {
+    private Acquisition reserveInRounds(boolean readsFirst) throws Exception {
         for (int round = 0; round < ROUNDS; round++) {
             Optional<Row> known = readsFirst ? database.read(this::read) : Optional.empty();
-            Optional<Acquisition> reply = known.isPresent() ? found(known.get()) : insertOrRead();
+            Optional<Acquisition> reply = known.isPresent() ? replyOrTakeOver(known.get()) : insertOrRead();
             if (reply.isPresent() && !isLost(reply.get())) {
                 return reply.get();
             }
@@ -104,13 +104,13 @@ final class SqlAcquisition {
     private Optional<Acquisition> insertOrRead() throws Exception {
         Insertion insertion = writer.insert();
         if (insertion instanceof Insertion.Inserted row) {
-            return Optional.of(written(FencingToken.first(row.id()), false));
+            return Optional.of(replyAcquired(FencingToken.first(row.id()), false));
         }
         Optional<Row> present = database.read(this::read);
         if (present.isEmpty() && insertion instanceof Insertion.Rejected rejected) {
             unexplained.add(rejected.error());
         }
-        return present.isPresent() ? found(present.get()) : expired();
+        return present.isPresent() ? replyOrTakeOver(present.get()) : rejectIfExpired();
     }
 
     private Optional<Row> read(Session session) throws SQLException {
@@ -122,13 +122,13 @@ final class SqlAcquisition {
      * otherwise. This check applies only if the key has no record to replay: an expired key that was used in time is
      * still replayed.
      */
-    private Optional<Acquisition> expired() throws Exception {
+    private Optional<Acquisition> rejectIfExpired() throws Exception {
         boolean isExpired = reservation.usableUntil().isPresent()
                 && database.read(session -> Row.hasKeyExpired(session, writer.parameters()));
         return isExpired ? Optional.of(Acquisition.Refused.EXPIRED) : Optional.empty();
     }
 
-    private Optional<Acquisition> found(Row row) throws Exception {
+    private Optional<Acquisition> replyOrTakeOver(Row row) throws Exception {
         hasExpiredLease = row.hasExpiredLease();
         if (row.expiredIntoDoubt()) {
             return markInDoubt(row);
@@ -146,7 +146,9 @@ final class SqlAcquisition {
             return Optional.empty();
         }
         boolean won = database.inNewTransaction(session -> writer.takeOver(session, row));
-        return won ? Optional.of(written(row.fence().next(), row.state() == State.IN_PROGRESS)) : expired();
+        return won
+                ? Optional.of(replyAcquired(row.fence().next(), row.state() == State.IN_PROGRESS))
+                : rejectIfExpired();
     }
 
     /**
@@ -170,7 +172,7 @@ final class SqlAcquisition {
      * Returns the reply after the latest insert or takeover has reserved the key. The time that the call has queued for
      * a connection does not count against its lease.
      */
-    private Acquisition written(FencingToken fence, boolean tookOver) {
+    private Acquisition replyAcquired(FencingToken fence, boolean tookOver) {
         return new Acquisition.Acquired(hold(fence), tookOver, writer.queueTime());
     }
 
@@ -183,11 +185,11 @@ final class SqlAcquisition {
      * Returns the reply after a try to reserve the key has thrown an exception. Returns empty if another try may
      * succeed, because the failure was a lock timeout and no call holds the key.
      */
-    private Optional<Acquisition> afterFailure(Exception failure) {
+    private Optional<Acquisition> recoverFromFailure(Exception failure) {
         writer.retract(failure);
         Fault fault = database.fault(failure);
         if (!fault.isLockTimeout() || writer.mayBeLockedByOwnGroup()) {
-            return Optional.of(unavailable(failure));
+            return Optional.of(reportUnavailable(failure));
         }
         if (fault == Fault.ROLLED_BACK) {
             // A database can report this kind of lock timeout at once, while it is allocating new row ids. Give it a
@@ -195,14 +197,14 @@ final class SqlAcquisition {
             Backoff.pause(2);
         }
         try {
-            return isLockedByCall() ? Optional.of(locked()) : Optional.empty();
+            return isLockedByCall() ? Optional.of(reportLocked()) : Optional.empty();
         } catch (Exception second) {
             failure.addSuppressed(second);
-            return Optional.of(unavailable(failure));
+            return Optional.of(reportUnavailable(failure));
         }
     }
 
-    private Acquisition locked() {
+    private Acquisition reportLocked() {
         if (hasExpiredLease) {
             database.lockedKeys().foundLockedAfterLease(reservation);
         } else {
@@ -220,7 +222,7 @@ final class SqlAcquisition {
         return DryRun.rolledBack(database, session -> database.dialect().isLockedByCall(session, reservation.digest()));
     }
 
-    private Acquisition unavailable(Exception failure) {
+    private Acquisition reportUnavailable(Exception failure) {
         return Acquisition.unavailable(database.reported(failure));
     }
 }

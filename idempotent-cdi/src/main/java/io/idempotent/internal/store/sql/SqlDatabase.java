@@ -113,11 +113,11 @@ public final class SqlDatabase implements Session.Runner {
             SqlOptions options,
             Function<String, Dialect> dialects)
             throws SQLException {
-        Dialect dialect = dialects.apply(product(source));
+        Dialect dialect = dialects.apply(readProduct(source));
         return new SqlDatabase(source, transactions, registry, dialect, options, Backoff::pause);
     }
 
-    private static String product(DataSource source) throws SQLException {
+    private static String readProduct(DataSource source) throws SQLException {
         try (Connection connection = source.getConnection()) {
             return connection.getMetaData().getDatabaseProductName();
         }
@@ -129,7 +129,7 @@ public final class SqlDatabase implements Session.Runner {
      */
     @Override
     public <T> T inNewTransaction(SqlFunction<Session, T> work) throws Exception {
-        return retrying(() -> callInNewTransaction(() -> onConnection(work)));
+        return retryTransientFailures(() -> callInNewTransaction(() -> runOnConnection(work)));
     }
 
     /**
@@ -162,8 +162,8 @@ public final class SqlDatabase implements Session.Runner {
         try {
             // Call suspending() even if the thread has no transaction. Otherwise some servers hold the connection until
             // the request ends.
-            retrying(() -> withPermit(() -> transactions.suspending(
-                    () -> onConnection(session -> session.isAutoCommit() && result.add(work.apply(session))))));
+            retryTransientFailures(() -> runWithPermit(() -> transactions.suspending(
+                    () -> runOnConnection(session -> session.isAutoCommit() && result.add(work.apply(session))))));
         } catch (SQLException failure) {
             boolean hasWaited = System.nanoTime() - begin > TimeUnit.SECONDS.toNanos(1);
             if (hasWaited || !String.valueOf(failure.getSQLState()).startsWith(CONNECTION_EXCEPTION)) {
@@ -173,7 +173,7 @@ public final class SqlDatabase implements Session.Runner {
         return result.isEmpty() ? inNewTransaction(work) : result.get(result.size() - 1);
     }
 
-    private <T> T retrying(Callable<T> work) throws Exception {
+    private <T> T retryTransientFailures(Callable<T> work) throws Exception {
         return retrying(failure -> fault(failure) == Fault.TRANSIENT || fallsBack(failure), work);
     }
 
@@ -197,7 +197,7 @@ public final class SqlDatabase implements Session.Runner {
      */
     public <T> T callInNewTransaction(Callable<T> work) throws Exception {
         return isInTransaction()
-                ? withPermit(() -> transactions.suspending(() -> transactions.inNewTransaction(work)))
+                ? runWithPermit(() -> transactions.suspending(() -> transactions.inNewTransaction(work)))
                 : transactions.inNewTransaction(work);
     }
 
@@ -210,7 +210,7 @@ public final class SqlDatabase implements Session.Runner {
      * such threads held all connections of the pool, they would all wait for a second one, forever or until the pool's
      * timeout.
      */
-    private <T> T withPermit(Callable<T> work) throws Exception {
+    private <T> T runWithPermit(Callable<T> work) throws Exception {
         if (!isInTransaction()) {
             return work.call();
         }
@@ -262,7 +262,7 @@ public final class SqlDatabase implements Session.Runner {
      * is still active then, the connection takes part in it.
      */
     public <T> T inCallersTransaction(SqlFunction<Session, T> work) throws SQLException {
-        return route.follow(() -> onConnectionOfCallers(work, this::loggedException));
+        return route.follow(() -> runOnCallersConnection(work, this::logAndCreateException));
     }
 
     /**
@@ -274,19 +274,19 @@ public final class SqlDatabase implements Session.Runner {
      * <p>Returns false without running the check if the application may have switched the thread to another database.
      */
     public boolean checkAtCommit(SqlFunction<Session, Boolean> check) throws SQLException {
-        return route.isFixed() && route.follow(() -> onConnectionOfCallers(check, IllegalStateException::new));
+        return route.isFixed() && route.follow(() -> runOnCallersConnection(check, IllegalStateException::new));
     }
 
-    private <T> T onConnectionOfCallers(
+    private <T> T runOnCallersConnection(
             SqlFunction<Session, T> work, Function<String, IllegalStateException> ifNotEnlisted) throws SQLException {
-        Optional<Connection> enlisted = features.payaraPool().flatMap(this::enlisted);
+        Optional<Connection> enlisted = features.payaraPool().flatMap(this::findEnlistedConnection);
         if (enlisted.isPresent()) {
-            return inCallersTransaction(enlisted.get(), work, ifNotEnlisted);
+            return runInCallersSession(enlisted.get(), work, ifNotEnlisted);
         }
         try {
             return CallingComponent.joined(() -> {
-                try (Connection connection = connectionOfCallers()) {
-                    return inCallersTransaction(connection, work, ifNotEnlisted);
+                try (Connection connection = openCallersConnection()) {
+                    return runInCallersSession(connection, work, ifNotEnlisted);
                 }
             });
         } catch (SQLException | RuntimeException failure) {
@@ -296,11 +296,11 @@ public final class SqlDatabase implements Session.Runner {
         }
     }
 
-    private Optional<Connection> enlisted(PayaraPool pool) {
+    private Optional<Connection> findEnlistedConnection(PayaraPool pool) {
         return Optional.ofNullable(registry.getTransactionKey()).flatMap(pool::connectionOf);
     }
 
-    private <T> T inCallersTransaction(
+    private <T> T runInCallersSession(
             Connection connection, SqlFunction<Session, T> work, Function<String, IllegalStateException> ifNotEnlisted)
             throws SQLException {
         route.arrivedAt(connection);
@@ -328,7 +328,7 @@ public final class SqlDatabase implements Session.Runner {
      * Logs a mistake of the application and returns the exception to throw. Without the log entry the mistake would go
      * unnoticed: an HTTP client only gets a response that asks it to retry, and a retry does not help.
      */
-    private IllegalStateException loggedException(String mistake) {
+    private IllegalStateException logAndCreateException(String mistake) {
         Warnings.log(new Problem(Message.UNUSABLE_TRANSACTION, datasource.place(), mistake));
         return new IllegalStateException(mistake);
     }
@@ -353,11 +353,11 @@ public final class SqlDatabase implements Session.Runner {
     Optional<AbortWatch> watchForAbort(Connection connection) throws SQLException {
         return has(Feature.REPORTED_ABORTS)
                 ? Optional.of(new AbortWatch(
-                        dialect.watchForAbort(connection).orElseThrow(), registry, this::loggedException))
+                        dialect.watchForAbort(connection).orElseThrow(), registry, this::logAndCreateException))
                 : Optional.empty();
     }
 
-    private Connection connectionOfCallers() {
+    private Connection openCallersConnection() {
         try {
             return source.getConnection();
         } catch (SQLException rejected) {
@@ -380,7 +380,7 @@ public final class SqlDatabase implements Session.Runner {
     }
 
     @SuppressWarnings("try") // the timeout is only there to be closed
-    private <T> T onConnection(SqlFunction<Session, T> work) throws SQLException {
+    private <T> T runOnConnection(SqlFunction<Session, T> work) throws SQLException {
         return route.follow(() -> {
             try (Connection connection = source.getConnection();
                     Undo timeout =

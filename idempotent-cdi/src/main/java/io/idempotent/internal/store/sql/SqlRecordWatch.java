@@ -47,7 +47,7 @@ record SqlRecordWatch(SqlStore store) implements RecordWatch {
 
     @Override
     public boolean isCompletedInSnapshot(Digest digest) {
-        return inCallersTransaction(session -> store.database()
+        return checkInCallersTransaction(session -> store.database()
                 .dialect()
                 .read(session, digest)
                 .filter(row -> row.state() == State.SUCCEEDED && !row.canBeTakenOver())
@@ -56,7 +56,7 @@ record SqlRecordWatch(SqlStore store) implements RecordWatch {
 
     @Override
     public boolean blocksFirstCall() {
-        return inCallersTransaction(store.database().dialect()::holdsReadLocks);
+        return checkInCallersTransaction(store.database().dialect()::holdsReadLocks);
     }
 
     @Override
@@ -73,7 +73,7 @@ record SqlRecordWatch(SqlStore store) implements RecordWatch {
                 .orElse(false);
     }
 
-    private boolean inCallersTransaction(Session.SqlFunction<Session, Boolean> check) {
+    private boolean checkInCallersTransaction(Session.SqlFunction<Session, Boolean> check) {
         try {
             return store.database().inCallersTransaction(check);
         } catch (SQLException failure) {

@@ -45,18 +45,18 @@ final class SqlRenewal {
     static List<Renewal.Answer> inBatches(SqlDatabase database, List<Renewal> renewals) {
         List<Renewal.Answer> replies = new ArrayList<>(renewals.size());
         for (int from = 0; from < renewals.size(); from += BATCH) {
-            replies.addAll(batch(database, renewals.subList(from, Math.min(from + BATCH, renewals.size()))));
+            replies.addAll(renewBatch(database, renewals.subList(from, Math.min(from + BATCH, renewals.size()))));
         }
         return replies;
     }
 
-    private static List<Renewal.Answer> batch(SqlDatabase database, List<Renewal> batch) {
+    private static List<Renewal.Answer> renewBatch(SqlDatabase database, List<Renewal> batch) {
         try {
             return database.inNewTransaction(session -> renew(database.dialect(), session, batch));
         } catch (Exception failure) {
             if (isLeaseConflict(database.fault(failure)) && batch.size() > 1) {
                 return batch.stream()
-                        .flatMap(one -> batch(database, List.of(one)).stream())
+                        .flatMap(one -> renewBatch(database, List.of(one)).stream())
                         .toList();
             }
             // A duplicate-key error is not reported as a database failure. It only means that another transaction was

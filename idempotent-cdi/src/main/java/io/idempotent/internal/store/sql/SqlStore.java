@@ -82,7 +82,7 @@ public final class SqlStore implements DatabaseStore {
         Acquisition reply = new SqlAcquisition(database, reservation, use -> earlierUses.put(reservation.owner(), use))
                 .run(() -> database.dialect().readsFirst(refined, false, database::isSerializable));
         recentKeys.replied(reply);
-        return counted(reply);
+        return countIfAcquired(reply);
     }
 
     /** Returns how many keys this node has reserved or claimed so far. Each of them has added at most one row. */
@@ -90,7 +90,7 @@ public final class SqlStore implements DatabaseStore {
         return acquiredKeys.sum();
     }
 
-    private Acquisition counted(Acquisition reply) {
+    private Acquisition countIfAcquired(Acquisition reply) {
         if (reply instanceof Acquisition.Acquired acquired) {
             acquiredKeys.increment();
             database.lockedKeys().foundUnlocked(acquired.hold().digest());
@@ -114,28 +114,28 @@ public final class SqlStore implements DatabaseStore {
     @Override
     public Acquisition claim(Reservation reservation, Completion presumed, KeyHint hint) {
         try {
-            Optional<Acquisition> confirmed = hint == KeyHint.COMPLETED ? success(reservation) : Optional.empty();
+            Optional<Acquisition> confirmed = hint == KeyHint.COMPLETED ? readSuccess(reservation) : Optional.empty();
             if (confirmed.isPresent()) {
                 return confirmed.get();
             }
             return claim(newClaim(reservation, presumed, hint));
         } catch (Exception failure) {
-            return failedClaim(failure);
+            return reportFailedClaim(failure);
         }
     }
 
     Acquisition claim(Claim claim) {
         try {
-            return counted(database.inCallersTransaction(session -> database.dialect()
+            return countIfAcquired(database.inCallersTransaction(session -> database.dialect()
                     .claim(
                             session,
                             XaClaims.checked(database, session, List.of(claim)).get(0))));
         } catch (SQLException | RuntimeException failure) {
-            return failedClaim(failure);
+            return reportFailedClaim(failure);
         }
     }
 
-    private Acquisition failedClaim(Exception failure) {
+    private Acquisition reportFailedClaim(Exception failure) {
         Exception reported = database.reported(failure);
         return RedactedSqlError.databaseErrors(failure).stream().anyMatch(database.dialect()::isSnapshotConflict)
                 ? StaleSnapshotException.ofAbort(reported)
@@ -167,26 +167,26 @@ public final class SqlStore implements DatabaseStore {
                     .inCallersTransaction(session ->
                             database.dialect().claimAll(session, XaClaims.checked(database, session, claims)))
                     .stream()
-                    .map(this::counted)
+                    .map(this::countIfAcquired)
                     .toList();
         } catch (Exception failure) {
-            return List.of(failedClaim(failure));
+            return List.of(reportFailedClaim(failure));
         }
     }
 
     @Override
     public Optional<Completer> deferCompletions() {
         return database.options().defersBatchCompletion()
-                ? inBatch(database.dialect()::deferCompletions).map(this::inCallersTransaction)
+                ? runInBatch(database.dialect()::deferCompletions).map(this::inCallersTransaction)
                 : Optional.empty();
     }
 
     @Override
     public Optional<BooleanSupplier> setSavepoint() {
-        return inBatch(database.dialect()::setSavepoint).map(release -> () -> inBatch(release));
+        return runInBatch(database.dialect()::setSavepoint).map(release -> () -> runInBatch(release));
     }
 
-    private <T> T inBatch(Session.SqlFunction<Session, T> check) {
+    private <T> T runInBatch(Session.SqlFunction<Session, T> check) {
         try {
             return database.inCallersTransaction(check);
         } catch (SQLException failure) {
@@ -195,7 +195,7 @@ public final class SqlStore implements DatabaseStore {
     }
 
     private Completer inCallersTransaction(Dialect.Completer completer) {
-        return completions -> orUnavailable(() -> database.inCallersTransaction(
+        return completions -> runTransition(() -> database.inCallersTransaction(
                 session -> completer.complete(session, completions) ? Transition.APPLIED : Transition.NOT_OWNER));
     }
 
@@ -214,7 +214,7 @@ public final class SqlStore implements DatabaseStore {
      * on the caller's connection first, so that a duplicate needs no second connection. If that finds no success, it
      * reads again outside the transaction, because the caller's snapshot can be older than the completion.
      */
-    private Optional<Acquisition> success(Reservation reservation) throws SQLException {
+    private Optional<Acquisition> readSuccess(Reservation reservation) throws SQLException {
         Session.SqlFunction<Session, Optional<Acquisition>> read = session -> database.dialect()
                 .read(session, reservation.digest())
                 .filter(row -> !row.canBeTakenOver())
@@ -244,7 +244,7 @@ public final class SqlStore implements DatabaseStore {
      */
     @Override
     public Transition complete(Hold hold, Completion completion) {
-        return orUnavailable(() -> isRecorded(hold, completion) ? Transition.APPLIED : Transition.NOT_OWNER);
+        return runTransition(() -> isRecorded(hold, completion) ? Transition.APPLIED : Transition.NOT_OWNER);
     }
 
     private boolean isRecorded(Hold hold, Completion completion) throws SQLException {
@@ -271,15 +271,15 @@ public final class SqlStore implements DatabaseStore {
 
     @Override
     public Transition amend(Hold hold, Bytes outcome) {
-        return orUnavailable(() -> database.inCallersTransaction(session -> amended(session, hold, outcome)));
+        return runTransition(() -> database.inCallersTransaction(session -> amendRow(session, hold, outcome)));
     }
 
     @Override
     public Transition amendApart(Hold hold, Bytes outcome) {
-        return orUnavailable(() -> database.inNewTransaction(session -> amended(session, hold, outcome)));
+        return runTransition(() -> database.inNewTransaction(session -> amendRow(session, hold, outcome)));
     }
 
-    private static Transition amended(Session session, Hold hold, Bytes outcome) throws SQLException {
+    private static Transition amendRow(Session session, Hold hold, Bytes outcome) throws SQLException {
         return session.update(SqlStatement.AMEND, Row.parameters(hold).and("result", outcome)) == 1
                 ? Transition.APPLIED
                 : Transition.NOT_OWNER;
@@ -287,10 +287,10 @@ public final class SqlStore implements DatabaseStore {
 
     @Override
     public Transition completeApart(Hold hold, Completion completion) {
-        return orUnavailable(() -> new LostCommits(database)
+        return runTransition(() -> new LostCommits(database)
                 .inConfirmedTransaction(session -> record(session, hold, completion)
                         ? Transition.APPLIED
-                        : state(session, hold).filter(State::committed).isPresent()
+                        : readState(session, hold).filter(State::committed).isPresent()
                                 ? Transition.APPLIED
                                 : Transition.NOT_OWNER));
     }
@@ -339,8 +339,8 @@ public final class SqlStore implements DatabaseStore {
 
     private Transition expireIf(Digest digest, Predicate<JobRecords.Run> isOver, boolean inCallersTransaction) {
         Session.SqlFunction<Session, Optional<JobRecords.Run>> read =
-                session -> session.first(SqlStatement.LAST_RUN, SqlStore::run, Parameters.of("digest", digest));
-        return orUnavailable(() -> {
+                session -> session.first(SqlStatement.LAST_RUN, SqlStore::readRun, Parameters.of("digest", digest));
+        return runTransition(() -> {
             Optional<JobRecords.Run> found =
                     inCallersTransaction ? database.inCallersTransaction(read) : database.read(read);
             if (found.isEmpty()) {
@@ -359,7 +359,7 @@ public final class SqlStore implements DatabaseStore {
         });
     }
 
-    private static JobRecords.Run run(ResultSet row) throws SQLException {
+    private static JobRecords.Run readRun(ResultSet row) throws SQLException {
         return new JobRecords.Run(
                 Row.owner(row.getBytes("owner")),
                 Optional.ofNullable(row.getBytes("result")).map(Bytes::of).orElseGet(Bytes::empty),
@@ -368,10 +368,10 @@ public final class SqlStore implements DatabaseStore {
     }
 
     private Transition releaseWith(Hold hold, SqlStatement statement) {
-        return orUnavailable(() ->
+        return runTransition(() ->
                 database.inNewTransaction(session -> session.update(statement, Row.parameters(hold)) == 1
                         ? Transition.APPLIED
-                        : endedBefore(state(session, hold), State::isReleased)));
+                        : replyForEndedRow(readState(session, hold), State::isReleased)));
     }
 
     @Override
@@ -387,7 +387,7 @@ public final class SqlStore implements DatabaseStore {
                 .and("result", use.toBytes())
                 .and("retention", retention)
                 .and("min_expiry", 0L);
-        return orUnavailable(() ->
+        return runTransition(() ->
                 database.inNewTransaction(session -> session.update(SqlStatement.NOTE_CHILD_KEY_USE, values) == 1
                         ? Transition.APPLIED
                         : Transition.NOT_OWNER));
@@ -400,9 +400,9 @@ public final class SqlStore implements DatabaseStore {
     @Override
     public Transition doubt(Hold hold, Doubt reason, Duration askAfter) {
         Parameters values = Row.parameters(hold).and("reason", reason).and("delay", askAfter);
-        return orUnavailable(() -> database.inNewTransaction(session -> session.update(SqlStatement.DOUBT, values) == 1
+        return runTransition(() -> database.inNewTransaction(session -> session.update(SqlStatement.DOUBT, values) == 1
                 ? Transition.APPLIED
-                : endedBefore(state(session, hold), State.IN_DOUBT::equals)));
+                : replyForEndedRow(readState(session, hold), State.IN_DOUBT::equals)));
     }
 
     /**
@@ -410,18 +410,18 @@ public final class SqlStore implements DatabaseStore {
      * attempt has already completed, or an earlier try of this update has succeeded, or another attempt has taken the
      * key over. The row's current state shows which reason applies.
      */
-    private static Transition endedBefore(Optional<State> state, Predicate<State> byThisStep) {
+    private static Transition replyForEndedRow(Optional<State> state, Predicate<State> byThisStep) {
         if (state.filter(State::committed).isPresent()) {
             return Transition.ALREADY_COMPLETED;
         }
         return state.filter(byThisStep).isPresent() ? Transition.APPLIED : Transition.NOT_OWNER;
     }
 
-    private static Optional<State> state(Session session, Hold hold) throws SQLException {
+    private static Optional<State> readState(Session session, Hold hold) throws SQLException {
         return session.first(SqlStatement.STATE_OF, row -> State.of(row.getString(1)), Row.parameters(hold));
     }
 
-    private Transition orUnavailable(Callable<Transition> step) {
+    private Transition runTransition(Callable<Transition> step) {
         try {
             return step.call();
         } catch (Exception failure) {

@@ -87,11 +87,11 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     @Override
     public boolean hasNoAbortedTransaction() {
         try {
-            Set<String> aborted = new HashSet<>(abortedTransactions());
+            Set<String> aborted = new HashSet<>(readAbortedTransactions());
             long begin = System.nanoTime();
             while (!aborted.isEmpty() && System.nanoTime() - begin < ROLLBACK_WAIT.toNanos()) {
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-                aborted.retainAll(abortedTransactions());
+                aborted.retainAll(readAbortedTransactions());
             }
             return aborted.isEmpty();
         } catch (Exception failure) {
@@ -100,7 +100,7 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
         }
     }
 
-    private List<String> abortedTransactions() throws Exception {
+    private List<String> readAbortedTransactions() throws Exception {
         return database.read(database.dialect()::abortedTransactions);
     }
 
@@ -132,7 +132,7 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     @Override
     public boolean isUncommitted(Hold hold) {
         try {
-            return database.read(session -> completed(session, hold)).isEmpty();
+            return database.read(session -> readCompletedRow(session, hold)).isEmpty();
         } catch (Exception failure) {
             log(failure);
             return false;
@@ -160,14 +160,14 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
 
     @Override
     public boolean isStillIn(String transactionId) {
-        return askAtCommit(this::idAfterWrite).flatMap(id -> id).equals(Optional.of(transactionId));
+        return askAtCommit(this::writeAndReadId).flatMap(id -> id).equals(Optional.of(transactionId));
     }
 
     /**
      * Returns the id of the current transaction. Some databases show the id only after the transaction has written
      * something, so this method first inserts a dummy row and deletes it again.
      */
-    private Optional<String> idAfterWrite(Session session) throws SQLException {
+    private Optional<String> writeAndReadId(Session session) throws SQLException {
         Hold marker = TransactionGuard.newMarker();
         session.update(SqlStatement.INSERT_MARKER, markerRow(marker));
         session.update(SqlStatement.DELETE_MARKER, Row.parameters(marker));
@@ -238,7 +238,7 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     private List<Cleanup> findProvisional(List<Cleanup> claims) throws Exception {
         List<Cleanup> provisional = new ArrayList<>();
         for (Cleanup cleanup : claims) {
-            Optional<Row> row = database.read(session -> completed(session, cleanup.claim()));
+            Optional<Row> row = database.read(session -> readCompletedRow(session, cleanup.claim()));
             if (row.isEmpty()) {
                 // Another connection does not see this claim's row, so the claim was never committed. The remaining
                 // claims were made later in the same transaction, so they cannot have been committed either.
@@ -274,7 +274,7 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     public Transition confirmRecord(Hold hold) {
         LostCommits commits = new LostCommits(database);
         return commits.confirm(
-                () -> commits.finds(session -> completed(session, hold).isPresent()));
+                () -> commits.finds(session -> readCompletedRow(session, hold).isPresent()));
     }
 
     @Override
@@ -292,12 +292,12 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
         }
     }
 
-    private Optional<Row> completed(Session session, Hold hold) throws SQLException {
+    private Optional<Row> readCompletedRow(Session session, Hold hold) throws SQLException {
         return database.dialect().read(session, hold.digest()).filter(row -> row.isCompletedBy(hold));
     }
 
     private void release(Hold hold) throws Exception {
-        Optional<Row> row = database.read(session -> completed(session, hold));
+        Optional<Row> row = database.read(session -> readCompletedRow(session, hold));
         if (row.isPresent()) {
             database.inNewTransaction(session ->
                     session.update(SqlStatement.REVOKE, row.get().asRead().and("digest", hold.digest())));

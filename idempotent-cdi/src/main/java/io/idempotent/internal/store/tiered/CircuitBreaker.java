@@ -163,7 +163,7 @@ public final class CircuitBreaker implements IdempotencyStore, JobStore, AutoClo
         prober.schedule(this::probe, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    private <A> A recorded(A reply, boolean isUnavailable) {
+    private <A> A recordReply(A reply, boolean isUnavailable) {
         if (isUnavailable && state.compareAndSet(State.CLOSED, State.PROBING)) {
             probeAfter(Duration.ZERO);
         }
@@ -177,20 +177,20 @@ public final class CircuitBreaker implements IdempotencyStore, JobStore, AutoClo
 
     @Override
     public Acquisition acquire(Reservation reservation) {
-        return unlessOpen(() -> store.acquire(reservation));
+        return acquireUnlessOpen(() -> store.acquire(reservation));
     }
 
     @Override
     public Acquisition inspect(Digest digest, Predicate<Fingerprint> matches) {
-        return unlessOpen(() -> store.inspect(digest, matches));
+        return acquireUnlessOpen(() -> store.inspect(digest, matches));
     }
 
-    private Acquisition unlessOpen(Supplier<Acquisition> step) {
+    private Acquisition acquireUnlessOpen(Supplier<Acquisition> step) {
         if (state.get() == State.OPEN) {
             return Acquisition.unavailable(new IllegalStateException(server + " does not respond"));
         }
         Acquisition reply = step.get();
-        return recorded(reply, reply.isUnavailable());
+        return recordReply(reply, reply.isUnavailable());
     }
 
     @Override
@@ -199,7 +199,7 @@ public final class CircuitBreaker implements IdempotencyStore, JobStore, AutoClo
             return Collections.nCopies(renewals.size(), Renewal.Answer.UNKNOWN);
         }
         List<Renewal.Answer> replies = store.renew(renewals);
-        return recorded(replies, replies.contains(Renewal.Answer.UNKNOWN));
+        return recordReply(replies, replies.contains(Renewal.Answer.UNKNOWN));
     }
 
     /**
@@ -208,7 +208,7 @@ public final class CircuitBreaker implements IdempotencyStore, JobStore, AutoClo
      */
     @Override
     public Transition complete(Hold hold, Completion completion) {
-        return recorded(store.complete(hold, completion));
+        return recordReply(store.complete(hold, completion));
     }
 
     /**
@@ -228,13 +228,13 @@ public final class CircuitBreaker implements IdempotencyStore, JobStore, AutoClo
      */
     Transition ifClosed(Supplier<Transition> step) {
         return isClosed()
-                ? recorded(step.get())
+                ? recordReply(step.get())
                 : Transition.unavailable(new IllegalStateException(server + " does not respond"));
     }
 
     @Override
     public Transition release(Hold hold) {
-        return recorded(store.release(hold));
+        return recordReply(store.release(hold));
     }
 
     @Override
@@ -251,12 +251,12 @@ public final class CircuitBreaker implements IdempotencyStore, JobStore, AutoClo
     @Override
     public Transition expireIf(Digest digest, Predicate<LastRun> isOver, boolean inCallersTransaction) {
         return store instanceof JobStore jobs
-                ? recorded(jobs.expireIf(digest, isOver, inCallersTransaction))
+                ? recordReply(jobs.expireIf(digest, isOver, inCallersTransaction))
                 : Transition.NOT_OWNER;
     }
 
-    private Transition recorded(Transition reply) {
-        return recorded(reply, reply.isUnavailable());
+    private Transition recordReply(Transition reply) {
+        return recordReply(reply, reply.isUnavailable());
     }
 
     @Override

@@ -64,10 +64,10 @@ public final class Background implements AutoCloseable {
         Executor managed = server.jndi(ExecutorService.class, MANAGED)
                 .map(found -> GlassFishExecutor.around(found, scheduler))
                 .orElse(null);
-        own = owned(forQuickWork.apply(threads));
+        own = takeOwnership(forQuickWork.apply(threads));
         ends = new HandOffs(managed != null ? withFallback(managed, own) : own);
         maintenance = new HandOffs(naming.around(managed != null ? managed : own));
-        reconcilers = new HandOffs(naming.around(managed != null ? managed : owned(threads.unbounded())));
+        reconcilers = new HandOffs(naming.around(managed != null ? managed : takeOwnership(threads.unbounded())));
     }
 
     /**
@@ -84,7 +84,7 @@ public final class Background implements AutoCloseable {
         };
     }
 
-    private ExecutorService owned(ExecutorService executor) {
+    private ExecutorService takeOwnership(ExecutorService executor) {
         owned.add(executor);
         return executor;
     }
@@ -93,7 +93,7 @@ public final class Background implements AutoCloseable {
      * Creates a pool with a limited number of threads, because its tasks take connections from the application's
      * connection pool.
      */
-    private static ExecutorService boundedPool(DaemonThreads threads) {
+    private static ExecutorService createBoundedPool(DaemonThreads threads) {
         ThreadPoolExecutor executor = new ThreadPoolExecutor(
                 MAX_THREADS, MAX_THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
         executor.allowCoreThreadTimeOut(true);
@@ -108,7 +108,7 @@ public final class Background implements AutoCloseable {
      * @return the instance, which must be closed when the application stops
      */
     public static Background of(ServerLookup server, NamingContext naming) {
-        return new Background(server, naming, Background::boundedPool);
+        return new Background(server, naming, Background::createBoundedPool);
     }
 
     /**

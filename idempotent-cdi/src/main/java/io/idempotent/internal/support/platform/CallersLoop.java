@@ -40,10 +40,10 @@ public record CallersLoop(Executor loop, Executor workers) {
     /** Returns the executors for the calling thread's event loop, or empty if the thread is not an event loop. */
     public static Optional<CallersLoop> current() {
         Optional<CallersLoop> found = HAS_VERTX ? VertxContexts.currentLoop() : Optional.empty();
-        return found.isPresent() && Mutiny.IS_PRESENT ? found.map(CallersLoop::propagating) : found;
+        return found.isPresent() && Mutiny.IS_PRESENT ? found.map(CallersLoop::withCurrentContext) : found;
     }
 
-    private CallersLoop propagating() {
+    private CallersLoop withCurrentContext() {
         Executor inContext = Unis.inCurrentContext();
         return new CallersLoop(
                 task -> loop.execute(() -> inContext.execute(task)),

@@ -21,12 +21,12 @@ public final class EjbContainer {
      * returns false.
      */
     public static boolean beganTransaction() {
-        return STACK.walk(
-                        frames -> frames.flatMap(frame -> began(frame).stream()).findFirst())
+        return STACK.walk(frames ->
+                        frames.flatMap(frame -> inspectFrame(frame).stream()).findFirst())
                 .orElse(false);
     }
 
-    private static Optional<Boolean> began(StackWalker.StackFrame frame) {
+    private static Optional<Boolean> inspectFrame(StackWalker.StackFrame frame) {
         Class<?> type = frame.getDeclaringClass();
         try {
             return switch (type.getName()) {

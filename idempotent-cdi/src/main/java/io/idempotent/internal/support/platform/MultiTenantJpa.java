@@ -60,12 +60,12 @@ public final class MultiTenantJpa {
      * @return a description of the evidence, for use in a message; empty if there is none
      */
     public static Optional<String> sign(Config config, Stream<Type> beanTypes, ClassLoader application) {
-        return inSettings(config)
-                .or(() -> inBeans(beanTypes))
-                .or(() -> PersistenceUnitFiles.find(application, MultiTenantJpa::inFile));
+        return findInSettings(config)
+                .or(() -> findInBeans(beanTypes))
+                .or(() -> PersistenceUnitFiles.find(application, MultiTenantJpa::findInFile));
     }
 
-    private static Optional<String> inSettings(Config config) {
+    private static Optional<String> findInSettings(Config config) {
         return StreamSupport.stream(config.getPropertyNames().spliterator(), false)
                 .filter(QUARKUS_SETTING.asMatchPredicate())
                 .filter(name -> !config.getOptionalValue(name, String.class)
@@ -75,7 +75,7 @@ public final class MultiTenantJpa {
                 .findFirst();
     }
 
-    private static Optional<String> inBeans(Stream<Type> types) {
+    private static Optional<String> findInBeans(Stream<Type> types) {
         return types.map(type -> type instanceof ParameterizedType generic ? generic.getRawType() : type)
                 .map(Type::getTypeName)
                 .filter(BEANS::contains)
@@ -83,19 +83,19 @@ public final class MultiTenantJpa {
                 .findFirst();
     }
 
-    private static Optional<String> inFile(String name, String content) {
-        Optional<String> sign = name.endsWith(".class") ? inClassFile(content) : inXml(content);
+    private static Optional<String> findInFile(String name, String content) {
+        Optional<String> sign = name.endsWith(".class") ? findInClassFile(content) : findInXml(content);
         return sign.map(found -> found + " in " + name);
     }
 
-    private static Optional<String> inClassFile(String content) {
+    private static Optional<String> findInClassFile(String content) {
         return ANNOTATIONS.stream()
                 .filter(annotation -> content.contains("L" + annotation.replace('.', '/') + ";"))
                 .map(annotation -> "@" + annotation)
                 .findFirst();
     }
 
-    private static Optional<String> inXml(String content) {
+    private static Optional<String> findInXml(String content) {
         String withoutComments = XML_COMMENT.matcher(content).replaceAll("");
         return IN_XML.matcher(withoutComments).results().map(MatchResult::group).findFirst();
     }

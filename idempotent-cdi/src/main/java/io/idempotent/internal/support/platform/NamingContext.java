@@ -32,12 +32,12 @@ public final class NamingContext {
     public static NamingContext capture(ServerLookup server) {
         return server.jndi(Object.class, "java:comp/DefaultContextService")
                 .filter(service -> PACKAGES.stream().anyMatch(service.getClass().getName()::startsWith))
-                .map(NamingContext::capturedBy)
+                .map(NamingContext::captureWith)
                 .orElse(NONE);
     }
 
     /** Uses reflection, because the library does not depend on Jakarta Concurrency. */
-    private static NamingContext capturedBy(Object service) {
+    private static NamingContext captureWith(Object service) {
         try {
             return new NamingContext((Executor) Class.forName("jakarta.enterprise.concurrent.ContextService")
                     .getMethod("createContextualProxy", Object.class, Class.class)

@@ -44,7 +44,7 @@ final class PersistenceUnitFiles {
         PersistenceUnitFiles files = new PersistenceUnitFiles(application, search);
         return application
                 .resources(DESCRIPTOR)
-                .flatMap(descriptor -> files.inUnit(descriptor).stream())
+                .flatMap(descriptor -> files.searchUnit(descriptor).stream())
                 .findFirst();
     }
 
@@ -60,7 +60,7 @@ final class PersistenceUnitFiles {
         });
     }
 
-    private Optional<String> inUnit(URL descriptor) {
+    private Optional<String> searchUnit(URL descriptor) {
         try {
             String xml = read(descriptor);
             Optional<String> found = search.apply(DESCRIPTOR, xml);
@@ -71,14 +71,14 @@ final class PersistenceUnitFiles {
                 URL file = application.getResource(name);
                 found = file == null ? Optional.empty() : search.apply(name, read(file));
             }
-            return found.isPresent() ? found : beside(descriptor);
+            return found.isPresent() ? found : searchBeside(descriptor);
         } catch (IOException | RuntimeException unreadable) {
             LOG.log(System.Logger.Level.DEBUG, "A persistence unit could not be read: " + descriptor, unreadable);
             return Optional.empty();
         }
     }
 
-    private Optional<String> beside(URL descriptor) throws IOException {
+    private Optional<String> searchBeside(URL descriptor) throws IOException {
         String url = descriptor.toExternalForm();
         List<String> found = new ArrayList<>();
         new ArchiveFiles(

@@ -30,7 +30,7 @@ public final class ReactiveTransactions {
     private static final String INTERCEPTOR_PACKAGE = "io.quarkus.reactive.transaction.runtime";
     private static final String INTERCEPTOR = INTERCEPTOR_PACKAGE + ".TransactionalInterceptorBase";
     private static final String FLAG_CONSTANT = "TRANSACTIONAL_METHOD_KEY";
-    private static final String FLAG = declaredFlag().orElse("hibernate.reactive.methodTransactional");
+    private static final String FLAG = readDeclaredFlag().orElse("hibernate.reactive.methodTransactional");
 
     /** Whether the application can have reactive transactions. Other users of Vert.x need no warning. */
     private static final boolean ARE_POSSIBLE = Product.load(HIBERNATE, LOADER).isPresent() || hasExtension();
@@ -43,7 +43,7 @@ public final class ReactiveTransactions {
 
     static void checkNames() {
         new Product("Hibernate", CONSEQUENCE).expect(LOADER, HIBERNATE, SESSION_GETTERS);
-        if (hasExtension() && declaredFlag().isEmpty()) {
+        if (hasExtension() && readDeclaredFlag().isEmpty()) {
             new Product("Quarkus", CONSEQUENCE).warnOfMissing(INTERCEPTOR + "#" + FLAG_CONSTANT);
         }
         if (!CallersLoop.HAS_VERTX) {
@@ -61,7 +61,7 @@ public final class ReactiveTransactions {
     }
 
     /** Reads the name of the flag from Quarkus, because that name differs between versions. */
-    private static Optional<String> declaredFlag() {
+    private static Optional<String> readDeclaredFlag() {
         try {
             return Optional.of(
                             Class.forName(INTERCEPTOR).getField(FLAG_CONSTANT).get(null))

@@ -35,10 +35,10 @@ final class VertxContexts {
         Context context = Context.isOnEventLoopThread() ? Vertx.currentContext() : null;
         return context == null
                 ? Optional.empty()
-                : Optional.of(new CallersLoop(task -> onLoop(context, task), task -> onWorker(context, task)));
+                : Optional.of(new CallersLoop(task -> runOnLoop(context, task), task -> runOnWorker(context, task)));
     }
 
-    private static void onLoop(Context context, Runnable task) {
+    private static void runOnLoop(Context context, Runnable task) {
         try {
             context.runOnContext(nothing -> task.run());
         } catch (RejectedExecutionException stopped) {
@@ -52,7 +52,7 @@ final class VertxContexts {
      * Runs the task on a worker thread. The tasks are unordered, so that a waiting duplicate does not hold up the other
      * calls of the same Vert.x context.
      */
-    private static void onWorker(Context context, Runnable task) {
+    private static void runOnWorker(Context context, Runnable task) {
         context.executeBlocking(
                         () -> {
                             task.run();

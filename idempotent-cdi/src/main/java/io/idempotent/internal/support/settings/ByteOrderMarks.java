@@ -42,7 +42,7 @@ public final class ByteOrderMarks {
 
     /** Returns the name under which the configuration has the setting's value, with a byte order mark if need be. */
     static String nameInEffect(Config config, String name) {
-        for (String marked : MARKED.computeIfAbsent(config, ByteOrderMarks::markedNames)) {
+        for (String marked : MARKED.computeIfAbsent(config, ByteOrderMarks::findMarkedNames)) {
             if (means(config, without(marked), name) && overrides(config, marked, name)) {
                 return marked;
             }
@@ -55,7 +55,7 @@ public final class ByteOrderMarks {
         return MARK.matcher(name).replaceFirst("");
     }
 
-    private static List<String> markedNames(Config config) {
+    private static List<String> findMarkedNames(Config config) {
         return StreamSupport.stream(config.getPropertyNames().spliterator(), false)
                 .filter(name -> MARK.matcher(name).lookingAt()
                         && OWN_NAME.matcher(without(name)).matches())
@@ -92,7 +92,7 @@ public final class ByteOrderMarks {
      */
     public static List<Problem> warnings(Config config) {
         List<Problem> warnings = new ArrayList<>();
-        for (String name : MARKED.computeIfAbsent(config, ByteOrderMarks::markedNames)) {
+        for (String name : MARKED.computeIfAbsent(config, ByteOrderMarks::findMarkedNames)) {
             warnings.add(warning(without(name), "follows a byte order mark, and is visible only to this library"));
         }
         for (String name : config.getPropertyNames()) {

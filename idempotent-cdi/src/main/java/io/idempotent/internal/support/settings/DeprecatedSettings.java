@@ -80,14 +80,14 @@ public record DeprecatedSettings(
         Optional<Duration> duration(String name, String least, String most) {
             Duration shortest = Durations.parse(least);
             Duration longest = Durations.parse(most);
-            return value(name, Durations.describe(shortest, longest), Durations::parse, shortest, longest);
+            return readValue(name, Durations.describe(shortest, longest), Durations::parse, shortest, longest);
         }
 
         Optional<Integer> number(String name, int least, int most) {
-            return value(name, "a whole number from " + least + " to " + most, Integer::valueOf, least, most);
+            return readValue(name, "a whole number from " + least + " to " + most, Integer::valueOf, least, most);
         }
 
-        private <T extends Comparable<T>> Optional<T> value(
+        private <T extends Comparable<T>> Optional<T> readValue(
                 String name, String allowed, Function<String, T> parser, T least, T most) {
             try {
                 Optional<T> value = source.apply(name).map(parser);

@@ -73,10 +73,12 @@ public final class Findings {
      * suppressed, a note is added to the error's text.
      */
     public List<Problem> remaining(Collection<Problem> errors) {
-        return errors.stream().flatMap(error -> remaining(error).stream()).toList();
+        return errors.stream()
+                .flatMap(error -> applySuppression(error).stream())
+                .toList();
     }
 
-    private Optional<Problem> remaining(Problem error) {
+    private Optional<Problem> applySuppression(Problem error) {
         if (!suppressed.contains(Suppression.of(error)) || error.text().endsWith(NOT_SUPPRESSIBLE)) {
             return Optional.of(error);
         }

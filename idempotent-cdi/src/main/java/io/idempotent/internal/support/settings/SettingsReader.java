@@ -88,7 +88,7 @@ public final class SettingsReader {
 
     private SettingsReader(Function<String, Optional<String>> source) {
         this.source = source;
-        this.saferDefaults = SaferDefault.of(level());
+        this.saferDefaults = SaferDefault.of(readLevel());
     }
 
     private SettingsReader(Function<String, Optional<String>> source, Set<SaferDefault> saferDefaults) {
@@ -110,12 +110,12 @@ public final class SettingsReader {
      */
     public static Settings readForProduction() {
         return read(name -> name.equals("idempotent.store")
-                ? storeInProduction()
+                ? readStoreInProduction()
                 : value("%prod." + name).or(() -> value(name)));
     }
 
     /** Returns {@code custom} if any source has that value, which the test's {@code memory} hides. */
-    private static Optional<String> storeInProduction() {
+    private static Optional<String> readStoreInProduction() {
         for (String name : List.of("%prod.idempotent.store", "idempotent.store")) {
             for (ConfigSource source : ConfigProvider.getConfig().getConfigSources()) {
                 String value = source.getValue(name);
@@ -165,25 +165,25 @@ public final class SettingsReader {
     }
 
     public static Settings read(Function<String, Optional<String>> source) {
-        return new SettingsReader(source).settings();
+        return new SettingsReader(source).readSettings();
     }
 
     /** Reads the settings as they would be with the given safer defaults, whatever the application's level is. */
     static Settings read(Function<String, Optional<String>> source, Set<SaferDefault> saferDefaults) {
-        return new SettingsReader(source, saferDefaults).settings();
+        return new SettingsReader(source, saferDefaults).readSettings();
     }
 
     /** Returns the level that the application has chosen in {@code idempotent.defaults}. */
     static String level(Function<String, Optional<String>> source) {
-        return new SettingsReader(source, Set.of()).level();
+        return new SettingsReader(source, Set.of()).readLevel();
     }
 
-    private String level() {
+    private String readLevel() {
         String oldest = SaferDefault.LEVELS.get(0);
         Optional<String> level =
-                SaferDefault.levelOf(text(SaferDefault.LEVEL_SETTING).orElse(oldest));
+                SaferDefault.levelOf(readText(SaferDefault.LEVEL_SETTING).orElse(oldest));
         if (level.isEmpty()) {
-            problem(
+            reportProblem(
                     SaferDefault.LEVEL_SETTING,
                     "must be one of " + String.join(", ", SaferDefault.LEVELS) + ", or a version of the library up to "
                             + LibraryVersion.COMPILED);
@@ -192,66 +192,67 @@ public final class SettingsReader {
     }
 
     static Set<Findings.Suppression> suppressedChecks() {
-        return new SettingsReader(SettingsReader::value).suppressions("idempotent.suppress-checks");
+        return new SettingsReader(SettingsReader::value).readSuppressions("idempotent.suppress-checks");
     }
 
-    private Settings settings() {
-        StoreMode store = StoreMode.valueOf(
-                choice("idempotent.store", List.of("auto", "memory", "custom")).toUpperCase(Locale.ROOT));
-        int maxResult = number("idempotent.max-result", 1_048_576, 1, 64 * 1_048_576);
-        DeprecatedSettings deprecated = DeprecatedSettings.read(this::text);
-        TablePrefix tablePrefix = tablePrefix(TablePrefix.SETTING);
-        Duration shutdownTimeout =
-                duration("idempotent.shutdown-timeout", SHUTDOWN_TIMEOUT.toString(), Duration.ZERO, Duration.ofDays(1));
+    private Settings readSettings() {
+        StoreMode store = StoreMode.valueOf(readChoice("idempotent.store", List.of("auto", "memory", "custom"))
+                .toUpperCase(Locale.ROOT));
+        int maxResult = readNumber("idempotent.max-result", 1_048_576, 1, 64 * 1_048_576);
+        DeprecatedSettings deprecated = DeprecatedSettings.read(this::readText);
+        TablePrefix tablePrefix = readTablePrefix(TablePrefix.SETTING);
+        Duration shutdownTimeout = readDuration(
+                "idempotent.shutdown-timeout", SHUTDOWN_TIMEOUT.toString(), Duration.ZERO, Duration.ofDays(1));
         return new Settings(
                 store,
                 // The memory store overrides the datasource, so that a test can leave the rest of the configuration as
                 // it is.
-                text("idempotent.datasource").filter(name -> store != StoreMode.MEMORY),
-                SchemaMode.valueOf(choice("idempotent.schema", List.of("create", "validate", "none"))
+                readText("idempotent.datasource").filter(name -> store != StoreMode.MEMORY),
+                SchemaMode.valueOf(readChoice("idempotent.schema", List.of("create", "validate", "none"))
                         .toUpperCase(Locale.ROOT)),
-                schemaName("idempotent.sql.schema-name"),
+                readSchemaName("idempotent.sql.schema-name"),
                 tablePrefix,
-                duration("idempotent.lease", "PT30S", SHORTEST_LEASE, LONGEST_LEASE),
+                readDuration("idempotent.lease", "PT30S", SHORTEST_LEASE, LONGEST_LEASE),
                 shutdownTimeout,
                 shutdownTimeout.equals(SHUTDOWN_TIMEOUT)
-                        ? flag(SaferDefault.SHUTDOWN_AWAITS_ALL_CALLS)
-                        : flag(SaferDefault.SHUTDOWN_AWAITS_ALL_CALLS.setting(), true),
+                        ? readFlag(SaferDefault.SHUTDOWN_AWAITS_ALL_CALLS)
+                        : readFlag(SaferDefault.SHUTDOWN_AWAITS_ALL_CALLS.setting(), true),
                 maxResult,
                 new Settings.Rollback(
-                        flag(SaferDefault.ROLLBACK_ON_ANY_EXCEPTION),
-                        flag("idempotent.rollback-on-infrastructure-failure", true)),
-                flag(SaferDefault.ROLLBACK_ON_ERROR_STATUS),
-                flag(SaferDefault.REJECT_SUCCESS_AFTER_ROLLBACK),
-                flag(SaferDefault.REJECT_REUSED_CHILD_KEYS),
-                flag(SaferDefault.REJECT_MISSING_IDENTITY),
-                waiting(deprecated),
-                redis(tablePrefix),
-                duration("idempotent.sql.retention", "P7D", SHORTEST_LEASE, LONGEST),
-                number("idempotent.sql.max-nested", 8, 1, 10_000),
-                flag("idempotent.sql.auto-commit-reservation"),
-                flag("idempotent.sql.group-reservations"),
-                flag(SaferDefault.DEFERRED_BATCH_COMPLETION),
-                number("idempotent.sql.number-block", 1, 1, 1_000_000),
-                reconcile(deprecated),
-                new Settings.Records(flag("idempotent.records.store-keys", true), flag("idempotent.records.show-keys")),
-                encryptionKeys(EncryptionKeys.SETTING),
-                flag("idempotent.micrometer.enabled", true),
-                http(maxResult, deprecated),
+                        readFlag(SaferDefault.ROLLBACK_ON_ANY_EXCEPTION),
+                        readFlag("idempotent.rollback-on-infrastructure-failure", true)),
+                readFlag(SaferDefault.ROLLBACK_ON_ERROR_STATUS),
+                readFlag(SaferDefault.REJECT_SUCCESS_AFTER_ROLLBACK),
+                readFlag(SaferDefault.REJECT_REUSED_CHILD_KEYS),
+                readFlag(SaferDefault.REJECT_MISSING_IDENTITY),
+                readWaiting(deprecated),
+                readRedis(tablePrefix),
+                readDuration("idempotent.sql.retention", "P7D", SHORTEST_LEASE, LONGEST),
+                readNumber("idempotent.sql.max-nested", 8, 1, 10_000),
+                readFlag("idempotent.sql.auto-commit-reservation"),
+                readFlag("idempotent.sql.group-reservations"),
+                readFlag(SaferDefault.DEFERRED_BATCH_COMPLETION),
+                readNumber("idempotent.sql.number-block", 1, 1, 1_000_000),
+                readReconciliation(deprecated),
+                new Settings.Records(
+                        readFlag("idempotent.records.store-keys", true), readFlag("idempotent.records.show-keys")),
+                readEncryptionKeys(EncryptionKeys.SETTING),
+                readFlag("idempotent.micrometer.enabled", true),
+                readHttp(maxResult, deprecated),
                 new Settings.Replays(
-                        flag(SaferDefault.EXACT_REPLAY),
-                        flag(SaferDefault.STRICT_REPLAY),
-                        flag(SaferDefault.RECOGNIZE_RETRIES),
-                        classNames("idempotent.http.repeatable-providers")),
-                suppressions("idempotent.suppress-checks"),
+                        readFlag(SaferDefault.EXACT_REPLAY),
+                        readFlag(SaferDefault.STRICT_REPLAY),
+                        readFlag(SaferDefault.RECOGNIZE_RETRIES),
+                        readClassNames("idempotent.http.repeatable-providers")),
+                readSuppressions("idempotent.suppress-checks"),
                 deprecated,
                 problems);
     }
 
-    private Optional<String> schemaName(String name) {
-        Optional<String> value = text(name);
+    private Optional<String> readSchemaName(String name) {
+        Optional<String> value = readText(name);
         if (value.isPresent() && !value.get().matches("[\\p{L}\\p{N}_$-]{1,128}")) {
-            problem(
+            reportProblem(
                     name,
                     "must be the name of a schema without quotes: letters, digits, underscores, hyphens or dollar signs");
             return Optional.empty();
@@ -259,58 +260,59 @@ public final class SettingsReader {
         return value;
     }
 
-    private TablePrefix tablePrefix(String name) {
-        Optional<TablePrefix> prefix = TablePrefix.parse(text(name).orElse(""));
+    private TablePrefix readTablePrefix(String name) {
+        Optional<TablePrefix> prefix = TablePrefix.parse(readText(name).orElse(""));
         if (prefix.isEmpty()) {
-            problem(name, TablePrefix.RULE);
+            reportProblem(name, TablePrefix.RULE);
         }
         return prefix.orElse(TablePrefix.NONE);
     }
 
-    private Settings.Waiting waiting(DeprecatedSettings deprecated) {
+    private Settings.Waiting readWaiting(DeprecatedSettings deprecated) {
         SaferDefault limit = SaferDefault.HTTP_WAIT_LIMIT;
-        Duration headerLimit = duration(limit.setting(), limit.valueWith(saferDefaults), Duration.ZERO, LONGEST_LEASE);
+        Duration headerLimit =
+                readDuration(limit.setting(), limit.valueWith(saferDefaults), Duration.ZERO, LONGEST_LEASE);
         return new Settings.Waiting(
                 deprecated.waitLimit().orElse(headerLimit),
-                maxWaiting(SaferDefault.MAX_WAITING_CALLS, deprecated.maxWaiting()));
+                readMaxWaiting(SaferDefault.MAX_WAITING_CALLS, deprecated.maxWaiting()));
     }
 
-    private Optional<Integer> maxWaiting(SaferDefault limit, Optional<Integer> deprecated) {
+    private Optional<Integer> readMaxWaiting(SaferDefault limit, Optional<Integer> deprecated) {
         String otherwise = deprecated.map(String::valueOf).orElse(limit.valueWith(saferDefaults));
-        if (text(limit.setting()).orElse(otherwise).equalsIgnoreCase("auto")) {
+        if (readText(limit.setting()).orElse(otherwise).equalsIgnoreCase("auto")) {
             return Optional.empty();
         }
         int fixed = deprecated.orElse(Integer.valueOf(limit.valueWith(Set.of())));
-        return Optional.of(number(limit.setting(), fixed, 0, 100_000));
+        return Optional.of(readNumber(limit.setting(), fixed, 0, 100_000));
     }
 
-    private Settings.Redis redis(TablePrefix tablePrefix) {
+    private Settings.Redis readRedis(TablePrefix tablePrefix) {
         return new Settings.Redis(
-                text("idempotent.redis.address"),
-                text("idempotent.redis.config-file"),
-                text("idempotent.redis.key-prefix").orElse("idempotent:"),
+                readText("idempotent.redis.address"),
+                readText("idempotent.redis.config-file"),
+                readText("idempotent.redis.key-prefix").orElse("idempotent:"),
                 tablePrefix,
-                duration("idempotent.redis.timeout", "PT0.9S", Duration.ofMillis(10), Duration.ofMinutes(1)),
-                duration(
+                readDuration("idempotent.redis.timeout", "PT0.9S", Duration.ofMillis(10), Duration.ofMinutes(1)),
+                readDuration(
                         "idempotent.redis.max-durable-timeout", "PT0.4S", Duration.ofMillis(10), Duration.ofMinutes(1)),
-                duration("idempotent.redis.retention", "PT24H", SHORTEST_LEASE, LONGEST),
-                sharing("idempotent.redis.shared-connection"));
+                readDuration("idempotent.redis.retention", "PT24H", SHORTEST_LEASE, LONGEST),
+                readSharing("idempotent.redis.shared-connection"));
     }
 
-    private Settings.Sharing sharing(String name) {
-        if (text(name).filter("always"::equalsIgnoreCase).isPresent()) {
+    private Settings.Sharing readSharing(String name) {
+        if (readText(name).filter("always"::equalsIgnoreCase).isPresent()) {
             return Settings.Sharing.ALWAYS;
         }
-        return flag(name, true) ? Settings.Sharing.IF_SAFE : Settings.Sharing.NEVER;
+        return readFlag(name, true) ? Settings.Sharing.IF_SAFE : Settings.Sharing.NEVER;
     }
 
-    private Settings.Reconciling reconcile(DeprecatedSettings deprecated) {
+    private Settings.Reconciling readReconciliation(DeprecatedSettings deprecated) {
         Duration interval =
-                duration("idempotent.reconcile.interval", "PT10S", Duration.ofMillis(100), Duration.ofDays(1));
+                readDuration("idempotent.reconcile.interval", "PT10S", Duration.ofMillis(100), Duration.ofDays(1));
         return new Settings.Reconciling(
                 interval,
                 deprecated.reconcileBatch().orElse(RECONCILE_BATCH),
-                duration("idempotent.reconcile.turn", "PT5M", SHORTEST_LEASE, Duration.ofDays(1)),
+                readDuration("idempotent.reconcile.turn", "PT5M", SHORTEST_LEASE, Duration.ofDays(1)),
                 deprecated.reconcilePause().orElse(rounds(FIRST_PAUSE, interval)),
                 deprecated.reconcileLongestPause().orElse(rounds(LONGEST_PAUSE, interval)));
     }
@@ -320,42 +322,43 @@ public final class SettingsReader {
         return pause.compareTo(SHORTEST_PAUSE) < 0 ? SHORTEST_PAUSE : pause;
     }
 
-    private HttpSettings http(int maxResult, DeprecatedSettings deprecated) {
+    private HttpSettings readHttp(int maxResult, DeprecatedSettings deprecated) {
         return new HttpSettings(
-                matching(
+                readMatching(
                         "idempotent.http.key-header",
                         "Idempotency-Key",
                         "[A-Za-z0-9-]{1,64}",
                         "must be the name of a header, of letters, digits and hyphens"),
-                flag("idempotent.http.allow-anonymous"),
-                text("idempotent.http.problem-base"),
+                readFlag("idempotent.http.allow-anonymous"),
+                readText("idempotent.http.problem-base"),
                 Math.min(maxResult, deprecated.maxBody().orElse(maxResult)),
-                number("idempotent.http.max-request-body", 10_485_760L, 0, Long.MAX_VALUE),
-                signingKeys("idempotent.http.token.keys"),
-                duration("idempotent.http.token.lifetime", "PT30M", Duration.ofSeconds(1), Duration.ofDays(30)),
-                number("idempotent.http.token.per-minute", 60, 1, 1_000_000),
-                text("idempotent.http.operators-role"),
+                readNumber("idempotent.http.max-request-body", 10_485_760L, 0, Long.MAX_VALUE),
+                readSigningKeys("idempotent.http.token.keys"),
+                readDuration("idempotent.http.token.lifetime", "PT30M", Duration.ofSeconds(1), Duration.ofDays(30)),
+                readNumber("idempotent.http.token.per-minute", 60, 1, 1_000_000),
+                readText("idempotent.http.operators-role"),
                 deprecated.quotedKeysOnly(),
                 deprecated.tokenCallers().orElse(HttpSettings.TOKEN_CALLERS));
     }
 
-    private Set<String> classNames(String name) {
-        List<String> names = text(name)
+    private Set<String> readClassNames(String name) {
+        List<String> names = readText(name)
                 .map(list -> List.of(list.strip().replace('$', '.').split("\\s*,\\s*")))
                 .orElse(List.of());
         if (!names.stream().allMatch(each -> each.matches("[\\p{L}\\p{N}_.]+"))) {
-            problem(name, "must be the full names of classes, separated by commas");
+            reportProblem(name, "must be the full names of classes, separated by commas");
             return Set.of();
         }
         return Set.copyOf(names);
     }
 
-    private Set<Findings.Suppression> suppressions(String name) {
+    private Set<Findings.Suppression> readSuppressions(String name) {
         Set<Findings.Suppression> all = new HashSet<>();
-        for (String entry : text(name).map(list -> list.split(",")).orElse(new String[0])) {
+        for (String entry : readText(name).map(list -> list.split(",")).orElse(new String[0])) {
             Matcher parts = SUPPRESSION.matcher(entry.strip());
             if (!parts.matches()) {
-                problem(name, "must be class:number, such as shop.Desk:151, or several of them separated by commas");
+                reportProblem(
+                        name, "must be class:number, such as shop.Desk:151, or several of them separated by commas");
                 return Set.of();
             }
             all.add(new Findings.Suppression(parts.group(1), parts.group(2)));
@@ -367,40 +370,40 @@ public final class SettingsReader {
      * Reads the encryption keys. The first key encrypts. If the first entry is {@code none}, the keys are only used to
      * decrypt.
      */
-    private EncryptionKeys encryptionKeys(String name) {
-        List<String> all = entries(name);
+    private EncryptionKeys readEncryptionKeys(String name) {
+        List<String> all = readEntries(name);
         boolean encrypts = all.isEmpty() || !all.get(0).strip().equalsIgnoreCase("none");
         List<String> entries = encrypts ? all : all.subList(1, all.size());
-        Map<String, Bytes> keys = namedKeys(name, entries);
+        Map<String, Bytes> keys = parseNamedKeys(name, entries);
         if (!keys.isEmpty() && keys.size() < entries.size()) {
-            problem(name, "must have another id for each secret");
+            reportProblem(name, "must have another id for each secret");
         }
         Optional<String> primary = keys.keySet().stream().findFirst().filter(id -> encrypts);
-        boolean rejectsUnencrypted = flag(EncryptionKeys.REJECT_UNENCRYPTED);
+        boolean rejectsUnencrypted = readFlag(EncryptionKeys.REJECT_UNENCRYPTED);
         if (rejectsUnencrypted && primary.isEmpty()) {
-            problem(EncryptionKeys.REJECT_UNENCRYPTED, "must be false unless " + name + " begins with a key");
+            reportProblem(EncryptionKeys.REJECT_UNENCRYPTED, "must be false unless " + name + " begins with a key");
         }
-        boolean rejectsEmpty = flag(SaferDefault.REJECT_EMPTY_ENCRYPTION_KEYS);
+        boolean rejectsEmpty = readFlag(SaferDefault.REJECT_EMPTY_ENCRYPTION_KEYS);
         return new EncryptionKeys(primary, keys, rejectsUnencrypted, rejectsEmpty);
     }
 
-    private Map<String, Bytes> signingKeys(String name) {
-        return namedKeys(name, entries(name));
+    private Map<String, Bytes> readSigningKeys(String name) {
+        return parseNamedKeys(name, readEntries(name));
     }
 
-    private List<String> entries(String name) {
-        return text(name).map(all -> List.of(all.split(",", -1))).orElse(List.of());
+    private List<String> readEntries(String name) {
+        return readText(name).map(all -> List.of(all.split(",", -1))).orElse(List.of());
     }
 
     /** Parses entries of the form {@code id:secret}. An error message never shows any part of a secret. */
-    private Map<String, Bytes> namedKeys(String name, List<String> entries) {
+    private Map<String, Bytes> parseNamedKeys(String name, List<String> entries) {
         Map<String, Bytes> keys = new LinkedHashMap<>();
         for (String entry : entries) {
             String[] parts = entry.strip().split(":", 2);
-            Bytes secret = Bytes.of(parts.length == 2 ? decoded(parts[1]) : new byte[0]);
+            Bytes secret = Bytes.of(parts.length == 2 ? decode(parts[1]) : new byte[0]);
             if (secret.length() < SHORTEST_SECRET
                     || !EncryptionKeys.ID.matcher(parts[0]).matches()) {
-                problem(
+                reportProblem(
                         name,
                         "must be id:secret, or several of them with commas between: an id of 1 to 32 letters, digits, dots,"
                                 + " hyphens or underscores, and " + SHORTEST_SECRET + " bytes or more in Base64");
@@ -411,7 +414,7 @@ public final class SettingsReader {
         return Collections.unmodifiableMap(keys);
     }
 
-    private static byte[] decoded(String base64) {
+    private static byte[] decode(String base64) {
         try {
             return Base64.getDecoder().decode(base64);
         } catch (IllegalArgumentException notBase64) {
@@ -419,51 +422,51 @@ public final class SettingsReader {
         }
     }
 
-    private String matching(String name, String otherwise, String pattern, String rule) {
-        String value = text(name).orElse(otherwise);
+    private String readMatching(String name, String otherwise, String pattern, String rule) {
+        String value = readText(name).orElse(otherwise);
         if (value.matches(pattern)) {
             return value;
         }
-        problem(name, rule);
+        reportProblem(name, rule);
         return otherwise;
     }
 
-    private Optional<String> text(String name) {
+    private Optional<String> readText(String name) {
         return source.apply(name).map(String::strip).filter(value -> !value.isEmpty());
     }
 
     /** Reads a setting that must have one of the allowed values. The first allowed value is the default. */
-    private String choice(String name, List<String> allowed) {
-        String value = text(name).orElse(allowed.get(0)).toLowerCase(Locale.ROOT);
+    private String readChoice(String name, List<String> allowed) {
+        String value = readText(name).orElse(allowed.get(0)).toLowerCase(Locale.ROOT);
         if (allowed.contains(value)) {
             return value;
         }
-        problem(name, "must be one of " + String.join(", ", allowed));
+        reportProblem(name, "must be one of " + String.join(", ", allowed));
         return allowed.get(0);
     }
 
-    private boolean flag(SaferDefault flag) {
-        return flag(flag.setting(), Boolean.parseBoolean(flag.valueWith(saferDefaults)));
+    private boolean readFlag(SaferDefault flag) {
+        return readFlag(flag.setting(), Boolean.parseBoolean(flag.valueWith(saferDefaults)));
     }
 
-    private boolean flag(String name) {
-        return flag(name, false);
+    private boolean readFlag(String name) {
+        return readFlag(name, false);
     }
 
-    private boolean flag(String name, boolean otherwise) {
-        String value = text(name).orElse(String.valueOf(otherwise)).toLowerCase(Locale.ROOT);
+    private boolean readFlag(String name, boolean otherwise) {
+        String value = readText(name).orElse(String.valueOf(otherwise)).toLowerCase(Locale.ROOT);
         if (!TRUE.contains(value) && !FALSE.contains(value)) {
-            problem(name, "must be true or false");
+            reportProblem(name, "must be true or false");
         }
         return TRUE.contains(value);
     }
 
-    private int number(String name, int otherwise, int least, int most) {
-        return (int) number(name, (long) otherwise, least, most);
+    private int readNumber(String name, int otherwise, int least, int most) {
+        return (int) readNumber(name, (long) otherwise, least, most);
     }
 
-    private long number(String name, long otherwise, long least, long most) {
-        Optional<String> value = text(name);
+    private long readNumber(String name, long otherwise, long least, long most) {
+        Optional<String> value = readText(name);
         if (value.isEmpty()) {
             return otherwise;
         }
@@ -475,24 +478,24 @@ public final class SettingsReader {
         } catch (NumberFormatException notANumber) {
             // A malformed value gets the same error below as a number that is out of range.
         }
-        problem(name, "must be a whole number from " + least + " to " + most);
+        reportProblem(name, "must be a whole number from " + least + " to " + most);
         return otherwise;
     }
 
-    private Duration duration(String name, String otherwise, Duration least, Duration most) {
+    private Duration readDuration(String name, String otherwise, Duration least, Duration most) {
         try {
-            Duration duration = Durations.parse(text(name).orElse(otherwise));
+            Duration duration = Durations.parse(readText(name).orElse(otherwise));
             if (duration.compareTo(least) >= 0 && duration.compareTo(most) <= 0) {
                 return duration;
             }
         } catch (DateTimeParseException notADuration) {
             // A malformed value gets the same error below as a duration that is out of range.
         }
-        problem(name, "must be " + Durations.describe(least, most));
+        reportProblem(name, "must be " + Durations.describe(least, most));
         return Durations.parse(otherwise);
     }
 
-    private void problem(String name, String text) {
+    private void reportProblem(String name, String text) {
         problems.add(new Problem(Message.INVALID_SETTING, "setting " + name, text));
     }
 }

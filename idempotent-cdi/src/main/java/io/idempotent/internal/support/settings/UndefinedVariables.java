@@ -54,10 +54,10 @@ public final class UndefinedVariables {
     /** Returns the value of a setting as it is written, before its variables are replaced. */
     static Optional<String> rawValue(Config config, String setting) {
         String name = ByteOrderMarks.nameInEffect(config, setting);
-        return reported(config, name).or(() -> inSources(config, name));
+        return readRawValue(config, name).or(() -> findInSources(config, name));
     }
 
-    private static Optional<String> reported(Config config, String name) {
+    private static Optional<String> readRawValue(Config config, String name) {
         try {
             return Optional.ofNullable(config.getConfigValue(name).getRawValue());
         } catch (RuntimeException cannotExpand) {
@@ -66,7 +66,7 @@ public final class UndefinedVariables {
     }
 
     /** Asks the sources themselves, because not every implementation reports a value that it cannot expand. */
-    private static Optional<String> inSources(Config config, String name) {
+    private static Optional<String> findInSources(Config config, String name) {
         List<String> names = Stream.concat(
                         config.getOptionalValue(Config.PROFILE, String.class).stream()
                                 .map(profile -> "%" + profile + "." + name),

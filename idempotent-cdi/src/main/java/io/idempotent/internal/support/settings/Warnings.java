@@ -92,7 +92,7 @@ public final class Warnings {
     }
 
     private boolean isListed(Message message) {
-        Set<Findings.Suppression> suppressed = suppressed();
+        Set<Findings.Suppression> suppressed = readSuppressions();
         return Stream.concat(Stream.of(place), classes.stream())
                 .anyMatch(subject -> Findings.isSuppressed(new Problem(message, subject, ""), suppressed));
     }
@@ -104,7 +104,7 @@ public final class Warnings {
 
     /** Logs a warning that belongs to no operation, with the stack trace of its cause. */
     public static void log(Problem warning, @Nullable Throwable cause) {
-        if (!Findings.isSuppressed(warning, suppressed())) {
+        if (!Findings.isSuppressed(warning, readSuppressions())) {
             LOG.log(System.Logger.Level.WARNING, warning.toString(), cause);
         }
     }
@@ -113,7 +113,7 @@ public final class Warnings {
      * Reads {@code idempotent.suppress-checks}. The setting is not cached, because warnings are rare. If the thread or
      * tool has no access to the configuration, nothing is suppressed.
      */
-    private static Set<Findings.Suppression> suppressed() {
+    private static Set<Findings.Suppression> readSuppressions() {
         try {
             return SettingsReader.suppressedChecks();
         } catch (RuntimeException | LinkageError noConfiguration) {

@@ -42,9 +42,9 @@ final class CalendarFields {
      * {@code period} is then never longer than the interval, whether it is declared as 28, 30 or 31 days.
      */
     static Optional<Duration> interval(String second, String minute, String hour, String dayOfMonth, String dayOfWeek) {
-        BitSet seconds = values(second, 60);
-        BitSet minutes = values(minute, 60);
-        int[] times = values(hour, 24).stream()
+        BitSet seconds = parseValues(second, 60);
+        BitSet minutes = parseValues(minute, 60);
+        int[] times = parseValues(hour, 24).stream()
                 .flatMap(h -> minutes.stream().map(m -> h * 60 + m))
                 .flatMap(m -> seconds.stream().map(s -> m * 60 + s))
                 .toArray();
@@ -73,7 +73,7 @@ final class CalendarFields {
      * Returns the values that one field of the expression selects, or an empty set if its syntax is unknown. A range
      * may wrap around, as in {@code 22-2}.
      */
-    private static BitSet values(String field, int count) {
+    private static BitSet parseValues(String field, int count) {
         BitSet values = new BitSet();
         for (String part : field.replace(" ", "").split(",", -1)) {
             Matcher range = RANGE.matcher(part);

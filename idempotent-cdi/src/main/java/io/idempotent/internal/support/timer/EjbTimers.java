@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Products: Payara 6.2025, WildFly 39, Open Liberty 26. Tests: {@code IntervalJobsIT}, {@code JobOutagesIT}.
  */
 final class EjbTimers {
-    /** A tick that is at most this far away is awaited; see {@link #untilNext}. */
+    /** A tick that is at most this far away is awaited; see {@link #readTimeUntilNext}. */
     private static final Duration IMMINENT = Duration.ofMillis(50);
 
     private static final Duration CLOCK_STEP = Duration.ofMillis(2);
@@ -44,7 +44,7 @@ final class EjbTimers {
         }
         boolean isCalendar = timer.isCalendarTimer();
         Optional<Duration> untilNext =
-                !isCalendar && isSingleActionOfLiberty(timer) ? Optional.empty() : untilNext(timer);
+                !isCalendar && isSingleActionOfLiberty(timer) ? Optional.empty() : readTimeUntilNext(timer);
         // The timers of Payara and GlassFish are recognized by their package.
         boolean isFragile = timer.getClass().getName().startsWith("com.sun.ejb.");
         Instant now = Clock.systemUTC().instant();
@@ -70,9 +70,9 @@ final class EjbTimers {
      * <p>Some servers compute the next tick from the current time. A timer that fires a moment early then reports the
      * tick for which it has just fired. So this method waits until an imminent tick has passed, and asks again.
      */
-    private static Optional<Duration> untilNext(Timer timer) {
+    private static Optional<Duration> readTimeUntilNext(Timer timer) {
         try {
-            Duration left = remaining(timer);
+            Duration left = readRemainingTime(timer);
             if (left.isNegative() || left.compareTo(IMMINENT) > 0) {
                 return Optional.of(left);
             }
@@ -80,19 +80,19 @@ final class EjbTimers {
             while (until - System.nanoTime() > 0) {
                 LockSupport.parkNanos(until - System.nanoTime());
             }
-            return Optional.of(remaining(timer));
+            return Optional.of(readRemainingTime(timer));
         } catch (NoMoreTimeoutsException last) {
             return Optional.empty();
         }
     }
 
     /** Returns the time remaining. Once WildFly has missed ticks of an interval timer, it can report an interval too much. */
-    private static Duration remaining(Timer timer) {
+    private static Duration readRemainingTime(Timer timer) {
         long millis = timer.getTimeRemaining();
         // WildFly's distributable timers are in a subpackage, and have no such field.
         boolean isOfWildFly = timer.getClass().getPackageName().equals("org.jboss.as.ejb3.timerservice");
         return Duration.ofMillis(
-                field(timer, WILDFLY, isOfWildFly, "intervalDuration") instanceof Long interval
+                readField(timer, WILDFLY, isOfWildFly, "intervalDuration") instanceof Long interval
                                 && interval > 0
                                 && millis > interval
                         ? (millis - 1) % interval + 1
@@ -105,9 +105,9 @@ final class EjbTimers {
      */
     private static boolean isSingleActionOfLiberty(Timer timer) {
         boolean isOfLiberty = timer.getClass().getName().startsWith("com.ibm.");
-        Object value = field(timer, LIBERTY, isOfLiberty, "ivInterval", "cachedTaskHandler");
+        Object value = readField(timer, LIBERTY, isOfLiberty, "ivInterval", "cachedTaskHandler");
         Object interval =
-                value == null || value instanceof Long ? value : field(value, LIBERTY, isOfLiberty, "interval");
+                value == null || value instanceof Long ? value : readField(value, LIBERTY, isOfLiberty, "interval");
         return interval instanceof Long millis && millis <= 0;
     }
 
@@ -116,7 +116,7 @@ final class EjbTimers {
      *
      * @param isExpected whether the object belongs to the product, so that a missing field deserves a warning
      */
-    private static @Nullable Object field(Object target, Product product, boolean isExpected, String... names) {
+    private static @Nullable Object readField(Object target, Product product, boolean isExpected, String... names) {
         for (Class<?> type = target.getClass(); type != null; type = type.getSuperclass()) {
             for (String name : names) {
                 try {

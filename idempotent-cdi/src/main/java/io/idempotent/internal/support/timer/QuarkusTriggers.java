@@ -48,7 +48,7 @@ final class QuarkusTriggers {
         }
 
         Optional<Duration> interval() {
-            return isCalendar() ? CalendarFields.ofCron(cron) : duration(every);
+            return isCalendar() ? CalendarFields.ofCron(cron) : parseDuration(every);
         }
 
         String text() {
@@ -74,19 +74,21 @@ final class QuarkusTriggers {
     private static Schedule read(
             Method method, List<Object> arguments, BooleanSupplier isFromScheduler, ServerLookup server)
             throws ReflectiveOperationException {
-        Optional<Object> trigger = HAS_QUARKUS ? trigger(method, arguments, isFromScheduler, server) : Optional.empty();
-        List<Declared> declared = declared(method);
+        Optional<Object> trigger =
+                HAS_QUARKUS ? findTrigger(method, arguments, isFromScheduler, server) : Optional.empty();
+        List<Declared> declared = readSchedules(method);
         if (trigger.isEmpty()) {
             return schedule(declared, Optional.empty(), Optional.empty());
         }
         if (declared.isEmpty()) {
-            declared = declaredBy(trigger.get(), method.getDeclaringClass().getClassLoader());
+            declared = readSchedulesOfTrigger(
+                    trigger.get(), method.getDeclaringClass().getClassLoader());
         }
         Instant now = Clock.systemUTC().instant();
-        Optional<Duration> untilNext = unlessDeleted(trigger.get(), "getNextFireTime") instanceof Instant next
+        Optional<Duration> untilNext = readUnlessDeleted(trigger.get(), "getNextFireTime") instanceof Instant next
                 ? Optional.of(Duration.between(now, next))
                 : Optional.empty();
-        String id = String.valueOf(unlessDeleted(trigger.get(), "getId"));
+        String id = String.valueOf(readUnlessDeleted(trigger.get(), "getId"));
         // A trigger does not say which of several annotations has declared it, so its id becomes part of the text.
         String text = String.join(";", declared.stream().map(Declared::text).toList())
                 + (declared.size() > 1 ? ";" + id : "");
@@ -101,7 +103,7 @@ final class QuarkusTriggers {
                 source);
     }
 
-    private static Optional<Object> trigger(
+    private static Optional<Object> findTrigger(
             Method method, List<Object> arguments, BooleanSupplier isFromScheduler, ServerLookup server)
             throws ReflectiveOperationException {
         for (Object argument : arguments) {
@@ -109,7 +111,7 @@ final class QuarkusTriggers {
                 return Optional.of(get("ScheduledExecution", argument, "getTrigger"));
             }
         }
-        if (declared(method).size() == 1 && isFromScheduler.getAsBoolean()) {
+        if (readSchedules(method).size() == 1 && isFromScheduler.getAsBoolean()) {
             Object scheduler = server.bean(Class.forName(QUARKUS + "Scheduler")).orElseThrow();
             String description = method.getDeclaringClass().getName() + "#" + method.getName();
             for (Object trigger : (List<?>) get("Scheduler", scheduler, "getScheduledJobs")) {
@@ -131,7 +133,8 @@ final class QuarkusTriggers {
     }
 
     /** Returns a property of a trigger, or null after its last tick, when Quartz deletes it and its getters throw. */
-    private static @Nullable Object unlessDeleted(Object trigger, String getter) throws ReflectiveOperationException {
+    private static @Nullable Object readUnlessDeleted(Object trigger, String getter)
+            throws ReflectiveOperationException {
         try {
             return get("Trigger", trigger, getter);
         } catch (InvocationTargetException thrown) {
@@ -150,7 +153,8 @@ final class QuarkusTriggers {
      * Returns the annotations of the method for which a trigger was created. That method has passed its
      * {@code ScheduledExecution} on to the idempotent method. A job that was scheduled from code has no annotations.
      */
-    private static List<Declared> declaredBy(Object trigger, ClassLoader loader) throws ReflectiveOperationException {
+    private static List<Declared> readSchedulesOfTrigger(Object trigger, ClassLoader loader)
+            throws ReflectiveOperationException {
         List<Declared> declared = new ArrayList<>();
         if (get("Trigger", trigger, "getMethodDescription") instanceof String description
                 && description.contains("#")) {
@@ -159,7 +163,7 @@ final class QuarkusTriggers {
                 for (Method method :
                         Class.forName(classAndMethod[0], false, loader).getDeclaredMethods()) {
                     if (method.getName().equals(classAndMethod[1])) {
-                        declared.addAll(declared(method));
+                        declared.addAll(readSchedules(method));
                     }
                 }
             } catch (ClassNotFoundException invisible) {
@@ -169,7 +173,7 @@ final class QuarkusTriggers {
         return declared;
     }
 
-    private static List<Declared> declared(Method method) throws ReflectiveOperationException {
+    private static List<Declared> readSchedules(Method method) throws ReflectiveOperationException {
         List<Annotation> annotations = new ArrayList<>(Arrays.asList(method.getAnnotations()));
         for (Annotation annotation : method.getAnnotations()) {
             if (annotation.annotationType().getName().equals(QUARKUS + "Scheduled$Schedules")) {
@@ -181,16 +185,16 @@ final class QuarkusTriggers {
             Class<?> type = annotation.annotationType();
             if (type.getSimpleName().equals("Scheduled")) {
                 declared.add(new Declared(
-                        attribute(annotation, "cron"),
-                        attribute(annotation, "every"),
-                        type.getName().startsWith(QUARKUS) ? attribute(annotation, "timeZone") : ""));
+                        readAttribute(annotation, "cron"),
+                        readAttribute(annotation, "every"),
+                        type.getName().startsWith(QUARKUS) ? readAttribute(annotation, "timeZone") : ""));
             }
         }
         return declared;
     }
 
     /** Returns an attribute of the annotation, with expressions such as <code>${name:default}</code> resolved. */
-    private static String attribute(Annotation annotation, String name) throws ReflectiveOperationException {
+    private static String readAttribute(Annotation annotation, String name) throws ReflectiveOperationException {
         String text = String.valueOf(annotation.annotationType().getMethod(name).invoke(annotation));
         // A default can be an expression itself. Each round resolves the innermost expressions.
         for (long rounds = text.chars().filter(character -> character == '{').count(); rounds > 0; rounds--) {
@@ -205,7 +209,7 @@ final class QuarkusTriggers {
      * Parses the {@code every} attribute of {@code @Scheduled}. Quarkus accepts ISO-8601 with or without the {@code P}
      * or {@code PT} prefix, a bare number of seconds, and milliseconds such as {@code 500ms}.
      */
-    private static Optional<Duration> duration(String every) {
+    private static Optional<Duration> parseDuration(String every) {
         String text = every.strip().toUpperCase(Locale.ROOT);
         if (text.matches("\\d+MS")) {
             return Optional.of(Duration.ofMillis(Long.parseLong(text.replace("MS", ""))));

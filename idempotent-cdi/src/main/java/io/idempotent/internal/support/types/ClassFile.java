@@ -170,8 +170,8 @@ public final class ClassFile {
                 return Optional.empty();
             }
             ClassFile read = new ClassFile(new DataInputStream(new ByteArrayInputStream(file.readAllBytes())));
-            read.constants();
-            read.members(name);
+            read.readConstants();
+            read.readMembers(name);
             return Optional.of(read);
         } catch (IOException | RuntimeException unreadable) {
             return Optional.empty();
@@ -192,7 +192,7 @@ public final class ClassFile {
     public static Optional<Outline> outline(byte[] file) {
         try {
             ClassFile read = new ClassFile(new DataInputStream(new ByteArrayInputStream(file)));
-            read.constants();
+            read.readConstants();
             boolean isAnnotation = (read.content.readUnsignedShort() & ANNOTATION) != 0;
             String name = read.type(read.content.readUnsignedShort());
             int parent = read.content.readUnsignedShort();
@@ -222,7 +222,7 @@ public final class ClassFile {
         return Arrays.asList(texts).contains(type.descriptorString());
     }
 
-    private void constants() throws IOException {
+    private void readConstants() throws IOException {
         for (int i = 1; i < texts.length; i++) {
             int tag = content.readUnsignedByte();
             switch (tag) {
@@ -242,27 +242,27 @@ public final class ClassFile {
         }
     }
 
-    private void members(String name) throws IOException {
+    private void readMembers(String name) throws IOException {
         content.skipNBytes(4);
         int parent = content.readUnsignedShort();
         superclass = parent == 0 ? "" : type(parent);
         content.skipNBytes(2L * content.readUnsignedShort());
         for (int fields = content.readUnsignedShort(); fields > 0; fields--) {
             content.skipNBytes(6);
-            attribute("");
+            readAttribute("");
         }
         List<Runnable> reading = new ArrayList<>();
         for (int left = content.readUnsignedShort(); left > 0; left--) {
             int modifiers = content.readUnsignedShort();
             Signature method =
                     new Signature(name, texts[content.readUnsignedShort()], texts[content.readUnsignedShort()]);
-            byte[] instructions = attribute("Code");
+            byte[] instructions = readAttribute("Code");
             // Skip bridge methods: the compiler generates them, so the calls in them are not the programmer's.
             if ((modifiers & BRIDGE) == 0) {
                 reading.add(() -> read(new Code(method, Modifier.isStatic(modifiers)), instructions));
             }
         }
-        bootstrapMethods(ByteBuffer.wrap(attribute("BootstrapMethods")));
+        readBootstrapMethods(ByteBuffer.wrap(readAttribute("BootstrapMethods")));
         reading.forEach(Runnable::run);
     }
 
@@ -270,7 +270,7 @@ public final class ClassFile {
      * Reads the next attribute table, and returns the content of the attribute with the given name. Returns an empty
      * array if there is no such attribute.
      */
-    private byte[] attribute(String name) throws IOException {
+    private byte[] readAttribute(String name) throws IOException {
         byte[] found = {};
         for (int attributes = content.readUnsignedShort(); attributes > 0; attributes--) {
             boolean isWanted = name.equals(texts[content.readUnsignedShort()]);
@@ -280,7 +280,7 @@ public final class ClassFile {
         return found;
     }
 
-    private void bootstrapMethods(ByteBuffer attribute) {
+    private void readBootstrapMethods(ByteBuffer attribute) {
         if (attribute.hasRemaining()) {
             bootstrapMethods = new int[attribute.getShort()][];
             for (int i = 0; i < bootstrapMethods.length; i++) {
@@ -300,12 +300,12 @@ public final class ClassFile {
             ByteBuffer instructions = whole.slice(8, whole.getInt(4));
             for (int i = 0; i < instructions.limit(); i += length(instructions, i)) {
                 read(method, instructions, i);
-                inspected(instructions, i).ifPresent(method.inspected()::add);
+                readInspectedMember(instructions, i).ifPresent(method.inspected()::add);
             }
         }
     }
 
-    private Optional<Signature> inspected(ByteBuffer instructions, int position) {
+    private Optional<Signature> readInspectedMember(ByteBuffer instructions, int position) {
         return switch (instructions.get(position) & 0xff) {
             case 0xb4 -> Optional.of(signature(index(instructions, position))); // getfield
             case 0xc0, 0xc1 -> // checkcast, instanceof
@@ -316,11 +316,11 @@ public final class ClassFile {
 
     private void read(Code method, ByteBuffer instructions, int position) {
         switch (instructions.get(position) & 0xff) {
-            case 0x2a -> ownCall(method, instructions, position); // aload_0
+            case 0x2a -> traceOwnCall(method, instructions, position); // aload_0
             case 0xb4 -> method.get(signature(index(instructions, position))); // getfield
             case 0xb2, 0xb6, 0xb8, 0xb9 -> call(method, signature(index(instructions, position)));
-            case 0xb7 -> special(method, signature(index(instructions, position)));
-            case 0xba -> dynamic(method, references[index(instructions, position)]);
+            case 0xb7 -> recordSpecialCall(method, signature(index(instructions, position)));
+            case 0xba -> recordDynamicCall(method, references[index(instructions, position)]);
             case 0xbb -> method.made().add(type(index(instructions, position)));
             case 0xc0 -> method.others().add(type(index(instructions, position))); // checkcast
             default -> {}
@@ -333,12 +333,12 @@ public final class ClassFile {
      * the bytecode and counts the operand stack slots above {@code this}. Following one branch is enough, because all
      * branches of an expression leave the same stack depth.
      */
-    private void ownCall(Code method, ByteBuffer instructions, int load) {
+    private void traceOwnCall(Code method, ByteBuffer instructions, int load) {
         int above = method.isStatic() ? LOST : 0;
         for (int position = load + 1; above >= 0; position = next(instructions, position)) {
             int opcode = instructions.get(position) & 0xff;
             if (opcode >= 0xb2 && opcode <= 0xba) {
-                above = member(method, opcode, index(instructions, position), above);
+                above = traceMember(method, opcode, index(instructions, position), above);
             } else if (opcode == 0xa7 && instructions.getShort(position + 1) <= 0) {
                 return; // This goto jumps backwards and so forms a loop. Stop following "this".
             } else {
@@ -358,7 +358,7 @@ public final class ClassFile {
      * stack, it returns the negative value {@code LOST}, which ends the search. A call on {@code this} is added to
      * {@code ownCalls}.
      */
-    private int member(Code method, int opcode, int index, int above) {
+    private int traceMember(Code method, int opcode, int index, int above) {
         Signature member =
                 signature(opcode == 0xba ? "" : type(references[index][0]), references[references[index][1]]);
         int value = slots(member.descriptor().substring(member.parameters().length()));
@@ -405,7 +405,7 @@ public final class ClassFile {
         method.get(called);
     }
 
-    private static void special(Code method, Signature called) {
+    private static void recordSpecialCall(Code method, Signature called) {
         boolean isOfSuperclass = !called.isConstructor()
                 && !called.owner().equals(method.method().owner());
         (isOfSuperclass ? method.superCalls() : method.calls()).add(called);
@@ -416,7 +416,7 @@ public final class ClassFile {
      * can be invoked on any instance of its class, and not only on {@code this}. So that class is added to
      * {@code others}, the classes of which the method may have an instance besides {@code this}.
      */
-    private void dynamic(Code method, int[] callSite) {
+    private void recordDynamicCall(Code method, int[] callSite) {
         Signature taken = signature("", references[callSite[1]]);
         for (int[] handle : handles(callSite)) {
             Signature called = signature(handle[1]);

@@ -31,7 +31,7 @@ record Advice(Suggestions suggestions) {
         if (namesOpaqueValue(text)) {
             return OTHER_PARAMETER;
         }
-        List<String> whole = named(text, false).stream()
+        List<String> whole = findNamedPaths(text, false).stream()
                 .filter(path -> ContentFields.problem(suggestions.typeAt(path)).isEmpty())
                 .toList();
         List<String> paths = options.isContent() ? whole : keyPaths(text);
@@ -53,7 +53,7 @@ record Advice(Suggestions suggestions) {
      * so that the user must choose.
      */
     List<String> keyPaths(String text) {
-        List<String> named = named(text, true);
+        List<String> named = findNamedPaths(text, true);
         if (!named.isEmpty()) {
             return named;
         }
@@ -68,7 +68,7 @@ record Advice(Suggestions suggestions) {
      */
     String forPayload(String text, Collection<String> key) {
         Predicate<String> addsToKey = path -> addsTo(key, path);
-        List<String> named = named(text, false);
+        List<String> named = findNamedPaths(text, false);
         if (named.stream().anyMatch(addsToKey)) {
             return write(named);
         }
@@ -83,7 +83,7 @@ record Advice(Suggestions suggestions) {
         String proposal = candidates.size() == 1 && suggestions.parameters().containsKey(candidates.get(0))
                 ? write(candidates)
                 : "list all the values that must not change, out of " + expressions(candidates, ", ");
-        return proposal + omissions();
+        return proposal + describeOmissions();
     }
 
     /** Returns the parameter, or its properties if it cannot be a payload as a whole. */
@@ -94,11 +94,11 @@ record Advice(Suggestions suggestions) {
     }
 
     /** Names the values that a proposed payload cannot have, because a change in them would go unnoticed. */
-    private String omissions() {
+    private String describeOmissions() {
         List<String> omitted = suggestions.parameters().keySet().stream()
                 .filter(name -> !isValid(name, false)
                         && !SupportedTypes.isContainerObject(DeclaredTypes.raw(suggestions.type(name))))
-                .flatMap(this::omittedFrom)
+                .flatMap(this::findOmittedPaths)
                 .toList();
         return omitted.isEmpty()
                 ? ""
@@ -107,7 +107,7 @@ record Advice(Suggestions suggestions) {
                         + PASS_CONTENT;
     }
 
-    private Stream<String> omittedFrom(String parameter) {
+    private Stream<String> findOmittedPaths(String parameter) {
         List<String> paths = payloadPaths(parameter).toList();
         if (paths.contains(parameter)) {
             return Stream.of(parameter);
@@ -142,7 +142,7 @@ record Advice(Suggestions suggestions) {
                 && !values(path).allMatch(key::contains);
     }
 
-    private List<String> named(String text, boolean isKey) {
+    private List<String> findNamedPaths(String text, boolean isKey) {
         try {
             List<String> paths = suggestions.paths(text);
             return paths.stream().allMatch(path -> isValid(path, isKey)) ? paths : List.of();

@@ -77,7 +77,7 @@ final class CallKeyReader {
                 try {
                     addArgument(argument, arguments[argument.index()]);
                 } catch (RuntimeException failure) {
-                    throw rejection(argument, failure);
+                    throw warnAndCreateRejection(argument, failure);
                 }
             } else {
                 append(((Constant) part).value());
@@ -99,7 +99,7 @@ final class CallKeyReader {
         }
         if (part.path().isUnset(argument) && CanonicalValue.ofKey(value).isPresent()) {
             if (!part.options().isOptional()) {
-                missing(part, "is an unset protobuf field (if that is valid, declare it with optional)");
+                handleMissing(part, "is an unset protobuf field (if that is valid, declare it with optional)");
                 return;
             }
             risks.add(new CollisionRisk.UnsetField(part.label()));
@@ -126,7 +126,7 @@ final class CallKeyReader {
         } else if (single != null && XmlValues.isElement(single.getClass())) {
             addElement(part.component(XmlValues.VALUE, XmlValues.valueType(inner.type())), XmlValues.element(single));
         } else {
-            Value read = new Value(part, inner.type(), form(part, single));
+            Value read = new Value(part, inner.type(), readForm(part, single));
             values.add(read);
             append(part.options().isText() && !read.isAbsent() ? read.form().asText() : read.form());
         }
@@ -174,11 +174,11 @@ final class CallKeyReader {
         }
     }
 
-    private CanonicalValue form(Argument part, @Nullable Object single) {
+    private CanonicalValue readForm(Argument part, @Nullable Object single) {
         Optional<CanonicalValue> form = CanonicalValue.ofKey(single);
         if (single == null || form.isEmpty()) {
             if (!part.options().isOptional()) {
-                missing(part, "is null or blank");
+                handleMissing(part, "is null or blank");
             }
             return CanonicalValue.ABSENT;
         }
@@ -203,7 +203,7 @@ final class CallKeyReader {
      * Rejects the call because a part of its key is missing. If the whole key is optional, the part is only recorded as
      * missing, and the remaining parts are still read and validated.
      */
-    private void missing(Argument part, String why) {
+    private void handleMissing(Argument part, String why) {
         if (type != KeyType.OPTIONAL_PARAM) {
             throw KeyInvalidException.missing(operation, part.label(), why);
         }
@@ -225,7 +225,7 @@ final class CallKeyReader {
         Map<String, CanonicalValue> named = new HashMap<>();
         for (Part part : payload) {
             if (part instanceof Argument argument) {
-                PayloadForms.Forms forms = payload(argument, arguments[argument.index()]);
+                PayloadForms.Forms forms = readPayload(argument, arguments[argument.index()]);
                 compared.add(forms.first());
                 named.put(argument.name(), forms.byName());
             } else {
@@ -245,7 +245,7 @@ final class CallKeyReader {
                 risks);
     }
 
-    private PayloadForms.Forms payload(Argument part, @Nullable Object argument) {
+    private PayloadForms.Forms readPayload(Argument part, @Nullable Object argument) {
         try {
             Object value = part.path().read(argument);
             if (value != null && part.path().isUnset(argument)) {
@@ -259,7 +259,7 @@ final class CallKeyReader {
             }
             return PayloadForms.of(value, part.label(), risks);
         } catch (RuntimeException failure) {
-            throw rejection(part, failure);
+            throw warnAndCreateRejection(part, failure);
         }
     }
 
@@ -274,7 +274,7 @@ final class CallKeyReader {
             }
         }
         if (absent > 0 && absent == values.size()) {
-            missing(values.get(absent - 1).source(), "is absent, and no other part of the key has a value");
+            handleMissing(values.get(absent - 1).source(), "is absent, and no other part of the key has a value");
         }
         if (defaults > 0 && absent + defaults == values.size()) {
             risks.add(new CollisionRisk.OnlyDefaults());
@@ -304,7 +304,7 @@ final class CallKeyReader {
     }
 
     /** An HTTP client gets only a general text, and cannot correct a class anyway. So the log tells the developer. */
-    private RuntimeException rejection(Argument part, RuntimeException failure) {
+    private RuntimeException warnAndCreateRejection(Argument part, RuntimeException failure) {
         if (failure instanceof UnusableValueException.OfClass) {
             warnings.accept(
                     Message.UNHASHABLE_CLASS,

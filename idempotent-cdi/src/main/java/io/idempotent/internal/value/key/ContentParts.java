@@ -41,17 +41,17 @@ public record ContentParts(KeyTemplate keys) {
 
     /** Warns at deployment of what the declared types show. */
     public void checkTypes(BiConsumer<Message, String> warnings) {
-        declaredServerState().ifPresent(type -> warn(type, warnings));
+        findDeclaredServerState().ifPresent(type -> warn(type, warnings));
     }
 
     /** Warns of a class that a call has passed, unless {@link #checkTypes} has warned of the operation. */
     void checkValue(Argument part, Class<?> type, BiConsumer<Message, String> warnings) {
-        if (isServerState(part, type) && declaredServerState().isEmpty()) {
+        if (isServerState(part, type) && findDeclaredServerState().isEmpty()) {
             warn(type, warnings);
         }
     }
 
-    private Optional<Class<?>> declaredServerState() {
+    private Optional<Class<?>> findDeclaredServerState() {
         return parts().flatMap(part ->
                         SupportedTypes.classesIn(part.type()).stream().filter(type -> isServerState(part, type)))
                 .findFirst();

@@ -38,7 +38,7 @@ final class DataFormats {
 
     private static final PerClass<Kind> KIND = new PerClass<>(DataFormats::kind);
 
-    private static final PerClass<Map<String, Method>> PRESENCE = new PerClass<>(DataFormats::presence);
+    private static final PerClass<Map<String, Method>> PRESENCE = new PerClass<>(DataFormats::findPresenceChecks);
 
     private DataFormats() {}
 
@@ -109,7 +109,7 @@ final class DataFormats {
         try {
             Object schema =
                     type.getMethod(isAvro ? "getClassSchema" : "getDescriptor").invoke(null);
-            return schemaField(schema, name, isAvro).isPresent();
+            return findSchemaField(schema, name, isAvro).isPresent();
         } catch (ReflectiveOperationException notGenerated) {
             return true;
         }
@@ -121,11 +121,11 @@ final class DataFormats {
      */
     static @Nullable Object field(Object owner, String name) {
         if (KIND.get(owner.getClass()).name().equals(AVRO_RECORD)) {
-            return schemaField(call(owner, "getSchema"), name, true)
+            return findSchemaField(call(owner, "getSchema"), name, true)
                     .map(field -> callNullable(owner, "get", ask(field, "pos")))
                     .orElse(null);
         }
-        return schemaField(call(owner, "getDescriptorForType"), name, false)
+        return findSchemaField(call(owner, "getDescriptorForType"), name, false)
                 .filter(field -> !(Boolean) ask(field, "hasPresence") || (Boolean) call(owner, "hasField", field))
                 .map(field -> protobufValue(field, call(owner, "getField", field)))
                 .orElse(null);
@@ -187,7 +187,7 @@ final class DataFormats {
      * Protobuf generates additional getters for a field x, such as {@code getXValue()} and {@code getXBytes()}, and
      * their properties map to {@code hasX()} too. The map is empty for other classes.
      */
-    private static Map<String, Method> presence(Class<?> type) {
+    private static Map<String, Method> findPresenceChecks(Class<?> type) {
         if (DeclaredTypes.hierarchy(type).stream()
                 .noneMatch(each -> each.getName().equals(ANY_MESSAGE))) {
             return Map.of();
@@ -216,7 +216,7 @@ final class DataFormats {
      * Finds a field in an Avro or protobuf schema by name. A protobuf field also matches by its JSON name, which is the
      * property name of its getter.
      */
-    private static Optional<?> schemaField(Object schema, String name, boolean isAvro) {
+    private static Optional<?> findSchemaField(Object schema, String name, boolean isAvro) {
         return ((List<?>) ask(schema, "getFields"))
                 .stream()
                         .filter(field -> isAvro

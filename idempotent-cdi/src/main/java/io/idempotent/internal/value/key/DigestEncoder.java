@@ -150,14 +150,14 @@ public final class DigestEncoder {
     /** Appends a string in UTF-8, preceded by its length in bytes. */
     DigestEncoder text(String text) {
         int start = beginFrame();
-        int index = ascii(text);
+        int index = writeAscii(text);
         while (index < text.length()) {
             int point = text.codePointAt(index);
             index += Character.charCount(point);
             if (point < 0x80) {
                 octet(point);
             } else {
-                multiByte(point);
+                writeMultiByte(point);
             }
         }
         return endFrame(start);
@@ -167,7 +167,7 @@ public final class DigestEncoder {
      * Appends the leading ASCII characters of a string, as a fast path. Returns the index of the first non-ASCII
      * character, or the string's length if there is none.
      */
-    private int ascii(String text) {
+    private int writeAscii(String text) {
         ensureCapacity(text.length());
         int index = 0;
         while (index < text.length() && text.charAt(index) < 0x80) {
@@ -183,7 +183,7 @@ public final class DigestEncoder {
      * character of its range. The JDK's encoder would replace it with a question mark, so different strings would
      * collide.
      */
-    private void multiByte(int point) {
+    private void writeMultiByte(int point) {
         if (point < 0x800) {
             octet(0xC0 | (point >>> 6));
         } else if (point < 0x10000) {

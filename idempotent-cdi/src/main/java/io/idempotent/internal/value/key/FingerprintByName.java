@@ -53,7 +53,7 @@ final class FingerprintByName {
         parts.forEach((name, value) -> value.writeTo(components.text(name)));
         byte[] form = components.toArray();
         DigestEncoder out = new DigestEncoder(VERSION.length + form.length).raw(VERSION);
-        new FingerprintByName(form).components(0, out);
+        new FingerprintByName(form).writeComponents(0, out);
         return out;
     }
 
@@ -61,20 +61,20 @@ final class FingerprintByName {
     // components of all nested records sorted by name and their nulls omitted.
 
     /** Copies a value, which is a tag and a frame. */
-    private void value(int at, DigestEncoder out) {
+    private void writeValue(int at, DigestEncoder out) {
         int content = at + 1 + Integer.BYTES;
         int frame = out.octet(form[at]).beginFrame();
         switch (form[at]) {
-            case 'O' -> components(content, out);
-            case 'S' -> elements(content, out);
-            case 's', 'k' -> unordered(content, out);
-            case 'K' -> entries(content, out);
+            case 'O' -> writeComponents(content, out);
+            case 'S' -> writeElements(content, out);
+            case 's', 'k' -> writeUnordered(content, out);
+            case 'K' -> writeEntries(content, out);
             default -> out.raw(form, content, endOfValue(at));
         }
         out.endFrame(frame);
     }
 
-    private void components(int at, DigestEncoder out) {
+    private void writeComponents(int at, DigestEncoder out) {
         List<Integer> present = new ArrayList<>();
         int name = at + Integer.BYTES;
         for (int left = numbers.getInt(at); left > 0; left--) {
@@ -86,38 +86,38 @@ final class FingerprintByName {
         }
         present.sort(this::compareFrames);
         out.number(present.size());
-        present.forEach(component -> entry(component, out));
+        present.forEach(component -> writeEntry(component, out));
     }
 
-    private void elements(int at, DigestEncoder out) {
+    private void writeElements(int at, DigestEncoder out) {
         int count = numbers.getInt(at);
         out.number(count);
         for (int next = at + Integer.BYTES; count > 0; count--, next = endOfValue(next)) {
-            value(next, out);
+            writeValue(next, out);
         }
     }
 
-    private void unordered(int at, DigestEncoder out) {
+    private void writeUnordered(int at, DigestEncoder out) {
         List<byte[]> elements = new ArrayList<>();
         for (int next = at + Integer.BYTES; elements.size() < numbers.getInt(at); next = endOfValue(next)) {
             DigestEncoder element = new DigestEncoder(endOfValue(next) - next);
-            value(next, element);
+            writeValue(next, element);
             elements.add(element.toArray());
         }
         out.raw(PayloadForms.sorted(elements));
     }
 
-    private void entries(int at, DigestEncoder out) {
+    private void writeEntries(int at, DigestEncoder out) {
         int count = numbers.getInt(at);
         out.number(count);
         for (int next = at + Integer.BYTES; count > 0; count--, next = endOfValue(endOfFrame(next))) {
-            entry(next, out);
+            writeEntry(next, out);
         }
     }
 
     /** Copies a name, which is a frame, and the value after it. */
-    private void entry(int at, DigestEncoder out) {
-        value(endOfFrame(at), out.raw(form, at, endOfFrame(at)));
+    private void writeEntry(int at, DigestEncoder out) {
+        writeValue(endOfFrame(at), out.raw(form, at, endOfFrame(at)));
     }
 
     private int compareFrames(int one, int other) {

@@ -114,19 +114,19 @@ public final class KeyCompiler {
      * @return the compiled template, which must not be used if there are errors among the {@link #problems()}
      */
     public KeyTemplate compile(List<String> key, List<String> payload, boolean mayBeConstant) {
-        List<Argument> marked = marked();
+        List<Argument> marked = compileMarked();
         List<CollisionRisk> risks = new ArrayList<>();
         List<List<Part>> parts =
-                key.isEmpty() ? marked.stream().map(List::<Part>of).toList() : texts("key", key);
+                key.isEmpty() ? marked.stream().map(List::<Part>of).toList() : compileTexts("key", key);
         if (parts.isEmpty()) {
-            problem(Message.INVALID_EXPRESSION, "no key at all: " + remedyForNoKey());
+            reportProblem(Message.INVALID_EXPRESSION, "no key at all: " + remedyForNoKey());
         } else if (!key.isEmpty() && !marked.isEmpty()) {
-            problem(
+            reportProblem(
                     Message.INVALID_EXPRESSION,
                     "two keys: remove either key or " + marked.get(0).label());
         } else if (problems.isEmpty() && !mayBeConstant && hasDistinctCalls() && !readsArguments(parts)) {
             risks.add(new CollisionRisk.ConstantKey());
-            problem(
+            reportProblem(
                     Message.CONSTANT_KEY,
                     "the key is the same for every call, so that only the first one would ever run: "
                             + (parameters.isEmpty() ? "" : remedy("", true) + ", or ")
@@ -139,7 +139,9 @@ public final class KeyCompiler {
             key.forEach(text -> keyPaths.addAll(advice.keyPaths(text)));
         }
         return new KeyTemplate(
-                parts, texts("payload", payload).stream().flatMap(List::stream).toList(), risks);
+                parts,
+                compileTexts("payload", payload).stream().flatMap(List::stream).toList(),
+                risks);
     }
 
     /**
@@ -196,7 +198,7 @@ public final class KeyCompiler {
         return entries.stream().flatMap(List::stream).anyMatch(Argument.class::isInstance);
     }
 
-    private void problem(Message message, String text) {
+    private void reportProblem(Message message, String text) {
         problems.add(new Problem(message, place, text));
     }
 
@@ -229,7 +231,7 @@ public final class KeyCompiler {
         return isKey ? advice.forKey(text, options) : advice.forPayload(text, keyPaths);
     }
 
-    private List<Argument> marked() {
+    private List<Argument> compileMarked() {
         List<Argument> marked = new ArrayList<>();
         Parameter[] all = method.getParameters();
         for (int i = 0; i < all.length; i++) {
@@ -238,11 +240,11 @@ public final class KeyCompiler {
                 String name = all[i].isNamePresent() ? all[i].getName() : "parameter " + (i + 1);
                 PartOptions options = new PartOptions(mark.text(), mark.optional(), mark.anyLength(), false);
                 if (mark.value().length == 0) {
-                    marked.add(marked(i, null, options, "@IdempotencyKey " + name));
+                    marked.add(compileMarked(i, null, options, "@IdempotencyKey " + name));
                 }
                 for (String path : mark.value()) {
                     Declared declared = options.parse(path);
-                    marked.add(marked(
+                    marked.add(compileMarked(
                             i, declared.path(), declared.options(), "@IdempotencyKey(\"" + path + "\") " + name));
                 }
             }
@@ -250,10 +252,10 @@ public final class KeyCompiler {
         return marked;
     }
 
-    private Argument marked(int index, @Nullable String text, PartOptions options, String label) {
+    private Argument compileMarked(int index, @Nullable String text, PartOptions options, String label) {
         Type type = List.copyOf(parameters.values()).get(index);
         try {
-            return argument(
+            return compileArgument(
                     index,
                     text == null
                             ? PropertyPath.none()
@@ -262,7 +264,7 @@ public final class KeyCompiler {
                     label,
                     true);
         } catch (UnusableValueException wrong) {
-            problem(
+            reportProblem(
                     Message.INVALID_EXPRESSION,
                     label + " " + wrong.getMessage() + remedyForMark(type, text == null ? "" : text, options));
             return new Argument(index, PropertyPath.none(), type, true, options, label);
@@ -280,7 +282,7 @@ public final class KeyCompiler {
      * Creates the key or payload part that reads a property path from a parameter. Throws
      * {@link UnusableValueException} if the declared types show that no call could supply a usable value.
      */
-    private Argument argument(int index, PropertyPath path, PartOptions options, String label, boolean isKey) {
+    private Argument compileArgument(int index, PropertyPath path, PartOptions options, String label, boolean isKey) {
         Type type = path.follow(List.copyOf(parameters.values()).get(index));
         (options.isContent() ? ContentFields.problem(type) : SupportedTypes.problem(type, isKey)).ifPresent(problem -> {
             throw new UnusableValueException(problem);
@@ -296,12 +298,12 @@ public final class KeyCompiler {
         return new Argument(index, path, type, isKey, options, label);
     }
 
-    private List<List<Part>> texts(String member, List<String> texts) {
+    private List<List<Part>> compileTexts(String member, List<String> texts) {
         List<String> read = texts.stream()
                 .flatMap(text -> EXPRESSION.matcher(text).results())
                 .flatMap(expression -> wordsOfPath(expression.group(1)).stream())
                 .toList();
-        return texts.stream().map(text -> parts(member, text, read)).toList();
+        return texts.stream().map(text -> compileParts(member, text, read)).toList();
     }
 
     private static List<String> wordsOfPath(String expression) {
@@ -309,31 +311,32 @@ public final class KeyCompiler {
         return Suggestions.words(declared.path());
     }
 
-    private List<Part> parts(String member, String text, List<String> read) {
+    private List<Part> compileParts(String member, String text, List<String> read) {
         String place = member + " \"" + text + "\" ";
         boolean isKey = member.equals("key");
         if (text.isBlank()) {
-            problem(Message.INVALID_EXPRESSION, place + "is blank: remove it, or " + remedy("", isKey));
+            reportProblem(Message.INVALID_EXPRESSION, place + "is blank: remove it, or " + remedy("", isKey));
             return List.of();
         }
         List<Part> parts = new ArrayList<>();
         Matcher expression = EXPRESSION.matcher(text);
         int position = 0;
         while (expression.find()) {
-            plain(place, text, position, expression.start(), read, isKey).ifPresent(parts::add);
-            parts.add(expression(place, text, expression, isKey));
+            compilePlainText(place, text, position, expression.start(), read, isKey)
+                    .ifPresent(parts::add);
+            parts.add(compileExpression(place, text, expression, isKey));
             position = expression.end();
         }
-        plain(place, text, position, text.length(), read, isKey).ifPresent(parts::add);
+        compilePlainText(place, text, position, text.length(), read, isKey).ifPresent(parts::add);
         if (!isKey && !readsArguments(List.of(parts)) && problems.isEmpty()) {
-            problem(
+            reportProblem(
                     Message.PLAIN_TEXT_EXPRESSION,
                     place + "is the same for every call, so that it compares nothing: " + remedy(text, false));
         }
         return parts;
     }
 
-    private Part expression(String place, String text, Matcher expression, boolean isKey) {
+    private Part compileExpression(String place, String text, Matcher expression, boolean isKey) {
         String content = expression.group(1).strip();
         Matcher quoted = QUOTED.matcher(content);
         if (quoted.matches()) {
@@ -346,7 +349,7 @@ public final class KeyCompiler {
         Declared declared = PartOptions.NONE.parse(content);
         boolean hasOptions = !declared.options().equals(PartOptions.NONE);
         if (hasOptions && !isKey) {
-            problem(
+            reportProblem(
                     Message.INVALID_EXPRESSION,
                     place + "has an option that only a key takes; " + remedy(declared.path(), false));
             return constant("");
@@ -358,7 +361,7 @@ public final class KeyCompiler {
                 throw new UnusableValueException("names '" + path.steps().get(0) + "', which is not a parameter");
             }
             Type type = List.copyOf(parameters.values()).get(index);
-            Argument argument = argument(
+            Argument argument = compileArgument(
                     index,
                     path.withoutFirst().withJmsProperty(type, declared.path()),
                     declared.options(),
@@ -378,7 +381,7 @@ public final class KeyCompiler {
                     ? (text.equals(expression.group()) ? "" : "in place of " + expression.group() + ", ")
                             + remedy(declared.path(), isKey, declared.options())
                     : remedy(text, isKey);
-            problem(
+            reportProblem(
                     Message.INVALID_EXPRESSION,
                     place
                             + wrong.getMessage()
@@ -411,7 +414,8 @@ public final class KeyCompiler {
         }
     }
 
-    private Optional<Part> plain(String place, String text, int start, int end, List<String> read, boolean isKey) {
+    private Optional<Part> compilePlainText(
+            String place, String text, int start, int end, List<String> read, boolean isKey) {
         String plain = text.substring(start, end);
         if (plain.isEmpty()) {
             return Optional.empty();
@@ -427,7 +431,7 @@ public final class KeyCompiler {
                         .matches();
         if (!hasPlainSyntax || seemsToNameValue(plain, isAlone, read)) {
             char quote = plain.indexOf('\'') < 0 ? '\'' : '"';
-            problem(
+            reportProblem(
                     Message.PLAIN_TEXT_EXPRESSION,
                     place + "takes \"" + plain + "\" for plain text, the same for every call: " + remedy(text, isKey)
                             + (plain.indexOf(quote) < 0

@@ -79,8 +79,8 @@ public final class KeyTemplate {
                 return invalid(operation, String.valueOf(failure.getMessage()));
             }
             return isKey
-                    ? KeyInvalidException.missing(operation, label, unreadable(failure))
-                    : invalid(operation, unreadable(failure));
+                    ? KeyInvalidException.missing(operation, label, describeUnreadable(failure))
+                    : invalid(operation, describeUnreadable(failure));
         }
 
         /**
@@ -103,7 +103,7 @@ public final class KeyTemplate {
          * Describes a failure by its exception class only, because the application's exception messages may contain
          * values.
          */
-        private static String unreadable(RuntimeException failure) {
+        private static String describeUnreadable(RuntimeException failure) {
             return "cannot be read from the arguments ("
                     + Problem.rootCause(failure).getClass().getSimpleName() + ")";
         }
@@ -206,16 +206,16 @@ public final class KeyTemplate {
             throw KeyInvalidException.missing(operation, "number 1", "is not named");
         }
         List<List<Part>> parts =
-                given(operation, key, true).stream().map(List::of).toList();
+                toParts(operation, key, true).stream().map(List::of).toList();
         @Nullable Object[] values = new Object[key.length];
         for (int i = 0; i < key.length; i++) {
             values[i] = key[i] instanceof KeyPart part ? part.value() : key[i];
         }
-        return new KeyTemplate(parts, given(operation, payload, false), List.of())
+        return new KeyTemplate(parts, toParts(operation, payload, false), List.of())
                 .read(operation, type, values, payload, warnings);
     }
 
-    private static List<Part> given(String operation, @Nullable Object[] values, boolean isKey) {
+    private static List<Part> toParts(String operation, @Nullable Object[] values, boolean isKey) {
         List<Part> parts = new ArrayList<>(values.length);
         for (int i = 0; i < values.length; i++) {
             Object given = values[i];
@@ -288,7 +288,7 @@ public final class KeyTemplate {
                     clean.setCharAt(i, '\uFFFD');
                 }
             }
-            return bounded(clean == null ? line : clean.toString());
+            return truncate(clean == null ? line : clean.toString());
         }
 
         private static boolean isInPair(String line, int index) {
@@ -296,7 +296,7 @@ public final class KeyTemplate {
                     || (index > 0 && Character.isSurrogatePair(line.charAt(index - 1), line.charAt(index)));
         }
 
-        private static String bounded(String text) {
+        private static String truncate(String text) {
             if (text.length() <= MAX_TEXT_LENGTH) {
                 return text;
             }

@@ -117,13 +117,13 @@ final class PayloadForms {
     static Forms of(@Nullable Object value, String part, List<CollisionRisk> risks) {
         Position root = new Position(part, 0, false);
         PayloadForms current = new PayloadForms(Rules.CURRENT);
-        CanonicalValue form = current.of(value, root);
+        CanonicalValue form = current.encodeValue(value, root);
         risks.addAll(current.risks);
         if (!current.dependsOnRules || current.isGraph) {
             return new Forms(form, form);
         }
         try {
-            return new Forms(new PayloadForms(Rules.RELEASE_1_0).of(value, root), form);
+            return new Forms(new PayloadForms(Rules.RELEASE_1_0).encodeValue(value, root), form);
         } catch (RuntimeException neverStored) {
             return new Forms(form, form);
         }
@@ -135,15 +135,15 @@ final class PayloadForms {
      */
     static CanonicalValue ofContent(Object value, Consumer<Class<?>> classes) {
         PayloadForms forms = new PayloadForms(Rules.CONTENT);
-        CanonicalValue form = forms.of(value, new Position("", 0, true));
+        CanonicalValue form = forms.encodeValue(value, new Position("", 0, true));
         forms.contentClasses.forEach(classes);
         return CanonicalValue.text("sha256:"
                 + HexFormat.of().formatHex(DigestEncoder.encoded(List.of(form)).sha256()));
     }
 
-    private @Nullable Object bare(@Nullable Object value) {
+    private @Nullable Object unwrap(@Nullable Object value) {
         if (value instanceof Optional<?> optional) {
-            return bare(optional.orElse(null));
+            return unwrap(optional.orElse(null));
         }
         if (value != null && rules != Rules.RELEASE_1_0 && XmlValues.isElement(value.getClass())) {
             return XmlValues.element(value).asMap();
@@ -160,23 +160,23 @@ final class PayloadForms {
         return CanonicalForms.bare(value);
     }
 
-    private CanonicalValue of(@Nullable Object value, Position position) {
-        Object bare = bare(value);
+    private CanonicalValue encodeValue(@Nullable Object value, Position position) {
+        Object bare = unwrap(value);
         if (bare == null) {
             // In a partial update, a null field can mean "unchanged", and an empty Optional or a JSON null "delete".
             return rules == Rules.CONTENT && value != null ? new CanonicalValue('0', "empty") : CanonicalValue.ABSENT;
         }
         if (rules == Rules.CONTENT) {
             contentClasses.add(bare.getClass());
-            return content(bare, position);
+            return encodeContent(bare, position);
         }
         if (bare instanceof Enum<?> constant) {
             risks.add(CollisionRisk.OmittedType.of(position.name(), constant));
         }
-        return single(bare).orElseGet(() -> structure(bare, position));
+        return encodeSingle(bare).orElseGet(() -> encodeStructure(bare, position));
     }
 
-    private CanonicalValue content(Object value, Position position) {
+    private CanonicalValue encodeContent(Object value, Position position) {
         Class<?> type = value.getClass();
         if (value instanceof Enum<?> constant) {
             return new CanonicalValue('E', constant.getDeclaringClass().getName() + '.' + constant.name());
@@ -188,7 +188,7 @@ final class PayloadForms {
             return XmlValues.withOffset(date);
         }
         if (hasNoFieldsOfItsOwn(type)) {
-            return single(value).orElseGet(() -> structure(value, position));
+            return encodeSingle(value).orElseGet(() -> encodeStructure(value, position));
         }
         boolean hasSchema = DataFormats.hasSchema(type);
         Map<String, @Nullable Object> fields =
@@ -197,14 +197,14 @@ final class PayloadForms {
         // Without the null fields, the nodes of a rolling upgrade agree on the key if the class has got a new field.
         fields.values().removeIf(Objects::isNull);
         if (ContentFields.hasElements(type)) {
-            CanonicalValue elements = structure(value, position);
+            CanonicalValue elements = encodeStructure(value, position);
             if (fields.isEmpty() && PayloadClasses.addedToCollection(type).isEmpty()) {
                 return elements;
             }
             fields.put("[]", elements.writeTo(new DigestEncoder()).toArray());
         }
         fields.put(TYPE, hasSchema ? DataFormats.schemaName(value) : type.getName());
-        return object(value, fields, position);
+        return encodeObject(value, fields, position);
     }
 
     private static boolean hasNoFieldsOfItsOwn(Class<?> type) {
@@ -220,7 +220,7 @@ final class PayloadForms {
      * values that have got a form later. If such a value is in a transient field, the stored fingerprint is the one that
      * omits the field.
      */
-    private Optional<CanonicalValue> single(Object value) {
+    private Optional<CanonicalValue> encodeSingle(Object value) {
         return rules == Rules.RELEASE_1_0
                 ? CanonicalForms.find(value)
                 : CanonicalForms.nonFinite(value)
@@ -229,7 +229,7 @@ final class PayloadForms {
                         .or(() -> XmlValues.single(value));
     }
 
-    private CanonicalValue structure(Object value, Position position) {
+    private CanonicalValue encodeStructure(Object value, Position position) {
         Class<?> type = value.getClass();
         if (value instanceof Record) {
             return record(value, position);
@@ -238,20 +238,20 @@ final class PayloadForms {
                 .map(CollisionRisk.OmittedField::new)
                 .ifPresent(risks::add);
         if (value instanceof List<?> list) {
-            return sequence(list.toArray(), position.inside());
+            return encodeSequence(list.toArray(), position.inside());
         }
         if (value instanceof Map<?, ?> map) {
-            return map(map, position);
+            return encodeMap(map, position);
         }
         if (type.isArray()) {
-            return sequence(value, position.inside());
+            return encodeSequence(value, position.inside());
         }
         Position naming = position.namingRecords();
         if (value instanceof Set<?> set) {
-            return unordered('s', set.stream().map(element -> of(element, naming.inside())));
+            return encodeUnordered('s', set.stream().map(element -> encodeValue(element, naming.inside())));
         }
         if (value instanceof Collection<?> others) {
-            return sequence(others.toArray(), naming.inside());
+            return encodeSequence(others.toArray(), naming.inside());
         }
         boolean hasSchema = DataFormats.hasSchema(type);
         Set<String> transients = hasSchema ? Set.of() : PayloadClasses.transients(type);
@@ -260,7 +260,7 @@ final class PayloadForms {
         Map<String, @Nullable Object> fields =
                 new TreeMap<>(hasSchema ? DataFormats.fields(value) : PayloadClasses.values(value, omitted));
         fields.put(TYPE, hasSchema ? DataFormats.schemaName(value) : PayloadClasses.name(type));
-        return object(value, fields, naming);
+        return encodeObject(value, fields, naming);
     }
 
     private CanonicalValue record(Object value, Position position) {
@@ -271,14 +271,14 @@ final class PayloadForms {
         }
         Properties properties = Properties.of(type);
         properties.components().forEach(name -> components.put(name, properties.read(value, name)));
-        return object(value, components, position);
+        return encodeObject(value, components, position);
     }
 
     /**
      * Returns the canonical form of an object. A reference back to an enclosing object, as in a bidirectional relation,
      * is encoded as the number of levels up to that object.
      */
-    private CanonicalValue object(Object value, Map<String, @Nullable Object> components, Position position) {
+    private CanonicalValue encodeObject(Object value, Map<String, @Nullable Object> components, Position position) {
         if (isGraph && ++objects > MAX_OBJECTS_IN_GRAPH) {
             throw new UnusableValueException("has too many cyclic relations: name the properties that identify it");
         }
@@ -289,12 +289,13 @@ final class PayloadForms {
             }
         }
         enclosing.add(value);
-        CanonicalValue form = components(value.getClass(), components, position);
+        CanonicalValue form = encodeComponents(value.getClass(), components, position);
         enclosing.remove(enclosing.size() - 1);
         return form;
     }
 
-    private CanonicalValue components(Class<?> type, Map<String, @Nullable Object> components, Position position) {
+    private CanonicalValue encodeComponents(
+            Class<?> type, Map<String, @Nullable Object> components, Position position) {
         DigestEncoder encoder = new DigestEncoder().number(components.size());
         // The variable "layout" is a hash of the names and kinds of the object's fields. Two classes with the same
         // layout can produce the same fingerprint, which CollisionWarnings reports. Like FingerprintByName, the hash
@@ -302,7 +303,7 @@ final class PayloadForms {
         long layout = Objects.hashCode(components.get(TYPE));
         for (Map.Entry<String, @Nullable Object> component : components.entrySet()) {
             String name = component.getKey();
-            CanonicalValue form = field(type, name, component.getValue(), position);
+            CanonicalValue form = encodeField(type, name, component.getValue(), position);
             form.writeTo(encoder.text(name));
             layout += form.equals(CanonicalValue.ABSENT) ? 0 : (long) name.hashCode() * form.tag();
         }
@@ -312,9 +313,9 @@ final class PayloadForms {
         return new CanonicalValue('O', encoder.toArray());
     }
 
-    private CanonicalValue field(Class<?> owner, String name, @Nullable Object value, Position position) {
+    private CanonicalValue encodeField(Class<?> owner, String name, @Nullable Object value, Position position) {
         try {
-            return of(value, position.inside(name));
+            return encodeValue(value, position.inside(name));
         } catch (UnusableValueException.OfClass unusable) {
             throw SupportedTypes.hidesFields(owner)
                     ? new UnusableValueException.OfClass(CanonicalForms.rejectionMessage(owner))
@@ -322,37 +323,39 @@ final class PayloadForms {
         }
     }
 
-    private CanonicalValue sequence(Object array, Position position) {
+    private CanonicalValue encodeSequence(Object array, Position position) {
         int length = Array.getLength(array);
         DigestEncoder encoder = new DigestEncoder().number(length);
         for (int i = 0; i < length; i++) {
-            of(Array.get(array, i), position).writeTo(encoder);
+            encodeValue(Array.get(array, i), position).writeTo(encoder);
         }
         return new CanonicalValue('S', encoder.toArray());
     }
 
-    private CanonicalValue map(Map<?, ?> map, Position position) {
+    private CanonicalValue encodeMap(Map<?, ?> map, Position position) {
         if (rules == Rules.CONTENT || !map.keySet().stream().allMatch(CharSequence.class::isInstance)) {
-            return unordered('k', map.entrySet().stream().map(entry -> pair(entry, position.namingRecords())));
+            return encodeUnordered(
+                    'k', map.entrySet().stream().map(entry -> encodePair(entry, position.namingRecords())));
         }
         TreeMap<String, CanonicalValue> sorted = new TreeMap<>();
         map.forEach((key, value) -> sorted.put(
                 key.toString(),
-                of(value, position.inside(Integer.toString(key.toString().hashCode())))));
+                encodeValue(
+                        value, position.inside(Integer.toString(key.toString().hashCode())))));
         DigestEncoder encoder = new DigestEncoder().number(sorted.size());
         sorted.forEach((key, value) -> value.writeTo(encoder.text(key)));
         return new CanonicalValue('K', encoder.toArray());
     }
 
     /** Encodes a map entry as a list of two elements, the key and the value. */
-    private CanonicalValue pair(Map.Entry<?, ?> entry, Position position) {
+    private CanonicalValue encodePair(Map.Entry<?, ?> entry, Position position) {
         DigestEncoder encoder = new DigestEncoder().number(2);
-        of(entry.getKey(), position.inside("key")).writeTo(encoder);
-        of(entry.getValue(), position.inside("value")).writeTo(encoder);
+        encodeValue(entry.getKey(), position.inside("key")).writeTo(encoder);
+        encodeValue(entry.getValue(), position.inside("value")).writeTo(encoder);
         return new CanonicalValue('S', encoder.toArray());
     }
 
-    private static CanonicalValue unordered(char tag, Stream<CanonicalValue> elements) {
+    private static CanonicalValue encodeUnordered(char tag, Stream<CanonicalValue> elements) {
         return new CanonicalValue(
                 tag,
                 sorted(elements.map(

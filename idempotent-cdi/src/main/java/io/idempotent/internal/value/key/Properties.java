@@ -178,7 +178,7 @@ final class Properties {
 
     /** Returns the declared type of a property, with its type variables resolved against the owner's type. */
     Type type(String name, Type owner) {
-        Member reader = reader(name);
+        Member reader = requireReader(name);
         return DeclaredTypes.resolved(
                 reader instanceof Method method ? method.getGenericReturnType() : ((Field) reader).getGenericType(),
                 owner);
@@ -186,7 +186,7 @@ final class Properties {
 
     @Nullable
     Object read(Object bean, String name) {
-        Member reader = reader(name);
+        Member reader = requireReader(name);
         try {
             return reader instanceof Method method ? method.invoke(bean) : ((Field) reader).get(bean);
         } catch (InvocationTargetException failure) {
@@ -196,7 +196,7 @@ final class Properties {
         }
     }
 
-    private Member reader(String name) {
+    private Member requireReader(String name) {
         Member reader = readers.get(name);
         if (reader == null) {
             throw new IllegalStateException("There is no such property");

@@ -38,7 +38,7 @@ record PropertyPath(List<Object> steps) {
         Matcher matcher = STEP.matcher(text);
         int end = 0;
         while (matcher.find()) {
-            steps.add(step(matcher));
+            steps.add(parseStep(matcher));
             end = matcher.end();
         }
         if (steps.isEmpty() || end < text.length()) {
@@ -48,7 +48,7 @@ record PropertyPath(List<Object> steps) {
         return new PropertyPath(List.copyOf(steps));
     }
 
-    private static Object step(Matcher matcher) {
+    private static Object parseStep(Matcher matcher) {
         if (matcher.group(2) != null) {
             return Integer.valueOf(matcher.group(2));
         }
@@ -68,18 +68,18 @@ record PropertyPath(List<Object> steps) {
     Object read(@Nullable Object start) {
         Object value = start;
         for (int i = 0; i < steps.size(); i++) {
-            Object bare = owner(value, steps.get(i));
+            Object bare = unwrapOwner(value, steps.get(i));
             if (bare == null) {
                 return null;
             }
-            value = next(bare, steps.get(i));
+            value = readStep(bare, steps.get(i));
         }
         return value;
     }
 
-    private static @Nullable Object owner(@Nullable Object value, Object step) {
+    private static @Nullable Object unwrapOwner(@Nullable Object value, Object step) {
         if (value instanceof Optional<?> optional) {
-            return owner(optional.orElse(null), step);
+            return unwrapOwner(optional.orElse(null), step);
         }
         return value != null && isTreeGetter(value.getClass(), step) ? value : CanonicalForms.bare(value);
     }
@@ -103,14 +103,14 @@ record PropertyPath(List<Object> steps) {
     boolean isUnset(@Nullable Object start) {
         Object value = start;
         for (int i = 0; i < steps.size(); i++) {
-            Object owner = owner(value, steps.get(i));
+            Object owner = unwrapOwner(value, steps.get(i));
             if (owner == null) {
                 return false;
             }
             if (steps.get(i) instanceof String name && DataFormats.isUnset(owner, name)) {
                 return true;
             }
-            value = i + 1 < steps.size() ? next(owner, steps.get(i)) : null;
+            value = i + 1 < steps.size() ? readStep(owner, steps.get(i)) : null;
         }
         return false;
     }
@@ -147,7 +147,7 @@ record PropertyPath(List<Object> steps) {
                 && Properties.of(owner.getClass()).isGenerated(name);
     }
 
-    private static @Nullable Object next(Object value, Object step) {
+    private static @Nullable Object readStep(Object value, Object step) {
         if (step instanceof JmsProperty property) {
             return property.read(value);
         }
@@ -158,7 +158,7 @@ record PropertyPath(List<Object> steps) {
         }
         String name = (String) step;
         if (value instanceof Map<?, ?> map) {
-            return entry(map, name);
+            return readEntry(map, name);
         }
         Properties properties = Properties.of(value.getClass());
         return !properties.names().contains(name) && DataFormats.hasSchema(value.getClass())
@@ -170,7 +170,7 @@ record PropertyPath(List<Object> steps) {
      * Returns the map's value for a name. It also compares the name with keys of any {@link CharSequence} type, because
      * the keys of Avro's maps are not strings.
      */
-    private static @Nullable Object entry(Map<?, ?> map, String name) {
+    private static @Nullable Object readEntry(Map<?, ?> map, String name) {
         Object value = map.get(name);
         if (value != null) {
             return value;
@@ -198,19 +198,19 @@ record PropertyPath(List<Object> steps) {
                     || (JsonTree.of(raw).isPresent() && !isTreeGetter(raw, step))) {
                 return Object.class;
             }
-            type = step instanceof Integer ? element(type, raw) : property(type, raw, (String) step);
+            type = step instanceof Integer ? resolveElement(type, raw) : resolveProperty(type, raw, (String) step);
         }
         return type;
     }
 
-    private static Type element(Type type, Class<?> raw) {
+    private static Type resolveElement(Type type, Class<?> raw) {
         if (raw.isArray() || List.class.isAssignableFrom(raw)) {
             return DeclaredTypes.element(type);
         }
         throw new UnusableValueException("has an index, but " + raw.getTypeName() + " is neither a list nor an array");
     }
 
-    private static Type property(Type type, Class<?> raw, String name) {
+    private static Type resolveProperty(Type type, Class<?> raw, String name) {
         if (Map.class.isAssignableFrom(raw)) {
             Class<?> key = DeclaredTypes.raw(DeclaredTypes.key(type));
             if (!key.isAssignableFrom(String.class)) {

@@ -137,18 +137,18 @@ public final class Shapes {
             return "(recursive)";
         }
         enclosing.add(raw);
-        String shape = structure(type, raw);
+        String shape = describeStructure(type, raw);
         enclosing.remove(enclosing.size() - 1);
         return shape;
     }
 
-    private String components(Type type) {
+    private String describeComponents(Type type) {
         return PayloadClasses.types(type).entrySet().stream()
                 .map(each -> each.getKey() + ": " + of(each.getValue()))
                 .collect(Collectors.joining(", ", "{", "}"));
     }
 
-    private String structure(Type type, Class<?> raw) {
+    private String describeStructure(Type type, Class<?> raw) {
         if (raw.isEnum()) {
             return Arrays.stream(raw.getFields())
                     .filter(Field::isEnumConstant)
@@ -157,7 +157,7 @@ public final class Shapes {
                     .collect(Collectors.joining("|", "enum(", ")"));
         }
         if (raw.isRecord()) {
-            return components(type);
+            return describeComponents(type);
         }
         if (raw.isArray() || List.class.isAssignableFrom(raw)) {
             return "[" + of(DeclaredTypes.element(type)) + "]";
@@ -174,7 +174,7 @@ public final class Shapes {
                 && !CanonicalForms.isSingle(raw)
                 && !DataFormats.hasSchema(raw)
                 && PayloadClasses.fields(raw).isPresent()) {
-            return PayloadClasses.name(raw) + components(type);
+            return PayloadClasses.name(raw) + describeComponents(type);
         }
         return raw.isSealed()
                 ? Arrays.stream(raw.getPermittedSubclasses())

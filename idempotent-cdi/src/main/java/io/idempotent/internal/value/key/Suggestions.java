@@ -71,7 +71,7 @@ record Suggestions(Map<String, Type> parameters) {
                     .map(List::of)
                     .orElseGet(() -> starts(word));
             if (starts.size() == 1) {
-                paths.add(extended(starts.get(0), words));
+                paths.add(extendPath(starts.get(0), words));
             } else if (!starts.isEmpty() || !isSyntax(word, text)) {
                 return List.of();
             }
@@ -94,15 +94,15 @@ record Suggestions(Map<String, Type> parameters) {
     /** Returns the parameters, and the properties of parameters, that a word could refer to. */
     private List<String> starts(String word) {
         List<String> starts =
-                new ArrayList<>(similar(parameters.keySet(), word).stream().toList());
+                new ArrayList<>(findSimilar(parameters.keySet(), word).stream().toList());
         parameters.forEach((parameter, type) ->
-                propertyMeant(word, parameter, type).ifPresent(name -> starts.add(parameter + "." + name)));
+                guessProperty(word, parameter, type).ifPresent(name -> starts.add(parameter + "." + name)));
         return starts;
     }
 
     /** Returns the property of a parameter that a word may mean, such as {@code id} of {@code order} for "orderId". */
-    private Optional<String> propertyMeant(String word, String parameter, Type type) {
-        return similar(properties(type), word)
+    private Optional<String> guessProperty(String word, String parameter, Type type) {
+        return findSimilar(properties(type), word)
                 .or(() -> properties(type).stream()
                         .filter(name -> bare(parameter + name).equals(bare(word)))
                         .findFirst());
@@ -112,7 +112,7 @@ record Suggestions(Map<String, Type> parameters) {
      * Appends the next words of a wrong key template to a property path, for as long as each word names a property, map
      * key or index. The appended words are removed from the queue.
      */
-    private String extended(String path, Deque<String> words) {
+    private String extendPath(String path, Deque<String> words) {
         Type type = typeAt(path);
         Class<?> raw = DeclaredTypes.raw(type);
         if ("get".equals(words.peek())) {
@@ -126,14 +126,14 @@ record Suggestions(Map<String, Type> parameters) {
         if (Character.isDigit(word.charAt(0))) {
             step = Optional.of("[" + word + "]").filter(index -> raw.isArray() || List.class.isAssignableFrom(raw));
         } else {
-            step = (Map.class.isAssignableFrom(raw) ? Optional.of(word) : similar(properties(type), word))
+            step = (Map.class.isAssignableFrom(raw) ? Optional.of(word) : findSimilar(properties(type), word))
                     .map(name -> "." + name);
         }
         if (step.isEmpty()) {
             return path;
         }
         words.remove();
-        return extended(path + step.get(), words);
+        return extendPath(path + step.get(), words);
     }
 
     /**
@@ -199,7 +199,7 @@ record Suggestions(Map<String, Type> parameters) {
                         name.chars().sorted().toArray(), word.chars().sorted().toArray());
     }
 
-    private static Optional<String> similar(Collection<String> names, String word) {
+    private static Optional<String> findSimilar(Collection<String> names, String word) {
         if (names.contains(word)) {
             return Optional.of(word);
         }

@@ -123,7 +123,7 @@ final class SupportedTypes {
      */
     static Optional<String> problem(Type declared, boolean isKey) {
         if (!isKey) {
-            return reachable(declared, SupportedTypes::inside).stream()
+            return collectReachable(declared, SupportedTypes::inside).stream()
                     .filter(nested -> !mayBePayload(nested.raw()))
                     .findFirst()
                     .map(nested -> UnusableValueException.aboutField(
@@ -201,7 +201,7 @@ final class SupportedTypes {
      * causes only a warning, because calls may never pass an instance of it.
      */
     static Optional<Nested> doubtful(Type declared) {
-        return reachable(declared, SupportedTypes::allInside).stream()
+        return collectReachable(declared, SupportedTypes::allInside).stream()
                 .filter(nested -> !mayBePayload(nested.raw()) || isPlatformInterface(nested.raw()))
                 .findFirst();
     }
@@ -225,7 +225,7 @@ final class SupportedTypes {
      * subclasses of sealed types.
      */
     static List<Class<?>> classesIn(Type declared) {
-        return reachable(declared, SupportedTypes::allInside).stream()
+        return collectReachable(declared, SupportedTypes::allInside).stream()
                 .<Class<?>>map(Nested::raw)
                 .toList();
     }
@@ -234,7 +234,7 @@ final class SupportedTypes {
      * Returns the declared type and all types that are nested in it at any depth. The function {@code inside} returns
      * the types that are directly nested in one type.
      */
-    private static Collection<Nested> reachable(Type declared, Function<Nested, Stream<Nested>> inside) {
+    private static Collection<Nested> collectReachable(Type declared, Function<Nested, Stream<Nested>> inside) {
         Map<Type, Nested> found = new LinkedHashMap<>();
         collect(new Nested(declared, "", DeclaredTypes.raw(declared)), inside, found);
         return found.values();

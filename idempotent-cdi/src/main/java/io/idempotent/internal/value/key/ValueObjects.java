@@ -27,7 +27,7 @@ final class ValueObjects {
      */
     private static final int MAX_DEPTH = 8;
 
-    private static final PerClass<Optional<Field>> FIELD = new PerClass<>(ValueObjects::onlyField);
+    private static final PerClass<Optional<Field>> FIELD = new PerClass<>(ValueObjects::findOnlyField);
 
     private ValueObjects() {}
 
@@ -110,7 +110,7 @@ final class ValueObjects {
         }
     }
 
-    private static Optional<Field> onlyField(Class<?> type) {
+    private static Optional<Field> findOnlyField(Class<?> type) {
         if (!mayWrap(type)) {
             return Optional.empty();
         }

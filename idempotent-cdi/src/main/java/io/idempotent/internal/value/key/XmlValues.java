@@ -44,10 +44,10 @@ final class XmlValues {
 
     static Optional<CanonicalValue> single(Object value) {
         if (value instanceof XMLGregorianCalendar date) {
-            return Optional.of(date(date, plain -> hasOffset(plain) ? plain.normalize() : plain));
+            return Optional.of(encodeDate(date, plain -> hasOffset(plain) ? plain.normalize() : plain));
         }
         if (value instanceof Duration duration) {
-            return Optional.of(duration(duration));
+            return Optional.of(encodeDuration(duration));
         }
         if (value instanceof QName name) {
             return Optional.of(new CanonicalValue('Q', '{' + name.getNamespaceURI() + '}' + name.getLocalPart()));
@@ -57,11 +57,12 @@ final class XmlValues {
 
     /** Returns the form of a date or time without converting it to UTC. */
     static CanonicalValue withOffset(XMLGregorianCalendar date) {
-        return date(date, UnaryOperator.identity());
+        return encodeDate(date, UnaryOperator.identity());
     }
 
     /** The conversion comes last, because it can give the year 0, and the JDK cannot copy such a date. */
-    private static CanonicalValue date(XMLGregorianCalendar date, UnaryOperator<XMLGregorianCalendar> conversion) {
+    private static CanonicalValue encodeDate(
+            XMLGregorianCalendar date, UnaryOperator<XMLGregorianCalendar> conversion) {
         try {
             return new CanonicalValue(
                     'x', (hasTime(date) ? conversion.apply(withPlainTime(date)) : date).toXMLFormat());
@@ -91,7 +92,7 @@ final class XmlValues {
     }
 
     /** XML Schema defines a duration as months and seconds, so a day equals 24 hours, but no month equals 30 days. */
-    private static CanonicalValue duration(Duration duration) {
+    private static CanonicalValue encodeDuration(Duration duration) {
         BigDecimal months =
                 times(duration, DatatypeConstants.YEARS, 12).add(times(duration, DatatypeConstants.MONTHS, 1));
         BigDecimal seconds = times(duration, DatatypeConstants.DAYS, 24 * 60 * 60)

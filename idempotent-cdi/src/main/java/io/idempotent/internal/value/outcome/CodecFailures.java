@@ -15,16 +15,16 @@ final class CodecFailures {
      * because it names a missing class and no data.
      */
     static Throwable redacted(Throwable failure) {
-        return redacted(failure, MAX_CAUSES);
+        return redactChain(failure, MAX_CAUSES);
     }
 
-    private static Throwable redacted(Throwable failure, int most) {
+    private static Throwable redactChain(Throwable failure, int most) {
         Throwable cause = failure.getCause();
         Throwable redacted = new IllegalStateException(
                 failure instanceof LinkageError
                         ? failure.toString()
                         : failure.getClass().getName() + ", whose message is left out since it can quote the result",
-                cause == null || most == 1 ? null : redacted(cause, most - 1));
+                cause == null || most == 1 ? null : redactChain(cause, most - 1));
         redacted.setStackTrace(failure.getStackTrace());
         return redacted;
     }

@@ -72,10 +72,11 @@ public final class OutcomeCipher {
                     .put(outcome.byteAt(1))
                     .put((byte) id.length())
                     .put(id.getBytes(StandardCharsets.US_ASCII))
-                    .put(hmac(secret, "idempotent nonce", record).doFinal(plain), 0, NONCE)
+                    .put(createMac(secret, "idempotent nonce", record).doFinal(plain), 0, NONCE)
                     .array();
             return Bytes.joined(
-                    header, aes(Cipher.ENCRYPT_MODE, secret, record, header).doFinal(plain));
+                    header,
+                    createCipher(Cipher.ENCRYPT_MODE, secret, record, header).doFinal(plain));
         } catch (GeneralSecurityException unsupported) {
             throw new IllegalStateException("This JVM cannot encrypt with AES-256-GCM", unsupported);
         }
@@ -98,7 +99,7 @@ public final class OutcomeCipher {
      */
     public Optional<Bytes> tryDecrypt(Digest record, Bytes stored) {
         if (OutcomeKind.isEncrypted(stored)) {
-            return authenticated(record, stored);
+            return decryptIfAuthentic(record, stored);
         }
         if (isUnencryptedAndRejected(stored)) {
             return Optional.empty();
@@ -107,7 +108,8 @@ public final class OutcomeCipher {
         // decrypt it anyway, and reject it if that works. Otherwise such a ciphertext would pass for a plain outcome
         // that was stored before encryption was turned on.
         boolean isPlain = keys.secrets().isEmpty()
-                || (OutcomeKind.isPlain(stored) && authenticated(record, stored).isEmpty());
+                || (OutcomeKind.isPlain(stored)
+                        && decryptIfAuthentic(record, stored).isEmpty());
         return isPlain ? Optional.of(stored) : Optional.empty();
     }
 
@@ -115,11 +117,11 @@ public final class OutcomeCipher {
         return keys.rejectsUnencrypted() && OutcomeKind.isPlain(stored) && OutcomeKind.hasData(stored);
     }
 
-    private Optional<Bytes> authenticated(Digest record, Bytes stored) {
-        return keyId(stored).map(keys.secrets()::get).flatMap(secret -> {
+    private Optional<Bytes> decryptIfAuthentic(Digest record, Bytes stored) {
+        return readKeyId(stored).map(keys.secrets()::get).flatMap(secret -> {
             int header = ID_OFFSET + stored.byteAt(ID_OFFSET - 1) + NONCE;
             try {
-                return Optional.of(Bytes.of(aes(Cipher.DECRYPT_MODE, secret, record, stored.toArray(0, header))
+                return Optional.of(Bytes.of(createCipher(Cipher.DECRYPT_MODE, secret, record, stored.toArray(0, header))
                         .doFinal(stored.toArray(header, stored.length()))));
             } catch (GeneralSecurityException altered) {
                 return Optional.empty();
@@ -131,7 +133,7 @@ public final class OutcomeCipher {
      * Returns the id of the encryption key from the header of a stored outcome. Returns empty if the id is malformed,
      * because the id may be written to the log.
      */
-    private static Optional<String> keyId(Bytes stored) {
+    private static Optional<String> readKeyId(Bytes stored) {
         int length = stored.length() < ID_OFFSET ? 0 : Byte.toUnsignedInt(stored.byteAt(ID_OFFSET - 1));
         if (stored.length() < ID_OFFSET + length + NONCE + TAG) {
             return Optional.empty();
@@ -141,7 +143,7 @@ public final class OutcomeCipher {
     }
 
     private void warn(Bytes stored) {
-        Optional<String> missing = keyId(stored)
+        Optional<String> missing = readKeyId(stored)
                 .filter(id -> OutcomeKind.isEncrypted(stored) && !keys.secrets().containsKey(id));
         if (missing.isPresent()) {
             warnings.each(
@@ -163,18 +165,19 @@ public final class OutcomeCipher {
         }
     }
 
-    private static Cipher aes(int mode, Bytes secret, Digest record, byte[] header) throws GeneralSecurityException {
+    private static Cipher createCipher(int mode, Bytes secret, Digest record, byte[] header)
+            throws GeneralSecurityException {
         int nonceOffset = header.length - NONCE;
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(
                 mode,
-                new SecretKeySpec(hmac(secret, "idempotent key", record).doFinal(), "AES"),
+                new SecretKeySpec(createMac(secret, "idempotent key", record).doFinal(), "AES"),
                 new GCMParameterSpec(TAG * Byte.SIZE, header, nonceOffset, NONCE));
         cipher.updateAAD(header, 1, nonceOffset - 1);
         return cipher;
     }
 
-    private static Mac hmac(Bytes secret, String purpose, Digest record) throws GeneralSecurityException {
+    private static Mac createMac(Bytes secret, String purpose, Digest record) throws GeneralSecurityException {
         Mac mac = Mac.getInstance(HMAC);
         mac.init(new SecretKeySpec(secret.toArray(), HMAC));
         mac.update(purpose.getBytes(StandardCharsets.US_ASCII));

@@ -211,10 +211,10 @@ public final class OutcomeFormat {
      * @throws ResultNotStorableException if a duplicate would get another result, or none
      */
     public Bytes returned(@Nullable Object result) {
-        return untilSent(result, () -> unfiltered(result));
+        return serializeUntilSent(result, () -> serializeUnfiltered(result));
     }
 
-    private Bytes untilSent(@Nullable Object outcome, Supplier<Bytes> unfiltered) {
+    private Bytes serializeUntilSent(@Nullable Object outcome, Supplier<Bytes> unfiltered) {
         Optional<AnswerFormat> http = http();
         if (!isReplayed || http.isEmpty()) {
             return unfiltered.get();
@@ -226,7 +226,7 @@ public final class OutcomeFormat {
                 && http.get() instanceof ForwardingFormat format) {
             // Both share one limit, so that the response cannot make the statement too large and roll the method back.
             int room = maxResult - serialized.length();
-            Optional<Bytes> response = format.responseAtCommit(outcome, draft -> answeredWithin(room, draft));
+            Optional<Bytes> response = format.responseAtCommit(outcome, draft -> encodeResponseIfFits(room, draft));
             if (response.isPresent()) {
                 return new OutcomeWithResponse(Rule.EXACT, 0, serialized, response.get()).write();
             }
@@ -264,17 +264,17 @@ public final class OutcomeFormat {
     }
 
     /** Returns a response's outcome, unless the application's codec fails or the outcome exceeds {@code room} bytes. */
-    private Optional<Bytes> answeredWithin(int room, Bytes response) {
+    private Optional<Bytes> encodeResponseIfFits(int room, Bytes response) {
         return Optional.of(answered(response))
                 .filter(encoded -> OutcomeKind.of(encoded) != OutcomeKind.GONE && encoded.length() <= room);
     }
 
-    private Bytes unfiltered(@Nullable Object result) {
+    private Bytes serializeUnfiltered(@Nullable Object result) {
         if (!isReplayed && kind(result) != PendingAnswer.Kind.SUCCESS) {
             return rejected();
         }
         if (isResponse()) {
-            return rendered(result).map(this::answered).orElseGet(this::gone);
+            return render(result).map(this::answered).orElseGet(this::gone);
         }
         if (!isReplayed || isWithheld(result)) {
             return gone();
@@ -282,16 +282,16 @@ public final class OutcomeFormat {
         if (result == null) {
             return envelope(OutcomeKind.NOTHING, returnsNothing() ? NO_RESULT : EMPTY);
         }
-        return responses.isPresent() ? replaceable(result) : storedOrWithheld(result);
+        return responses.isPresent() ? serializeIfStorable(result) : serializeOrWithhold(result);
     }
 
     private boolean isWithheld(@Nullable Object result) {
         return result != null && request.filter(ServedRequest::withholdsResult).isPresent();
     }
 
-    private Bytes storedOrWithheld(Object result) {
+    private Bytes serializeOrWithhold(Object result) {
         try {
-            return stored(result);
+            return serializeResult(result);
         } catch (ResultNotStorableException unstorable) {
             if (fallBackToResponse(result, unstorable.reason())) {
                 return gone();
@@ -319,9 +319,9 @@ public final class OutcomeFormat {
         return isReplaced;
     }
 
-    private Bytes stored(Object result) {
-        RoundTripCheck.Written written = written(result);
-        byte[] content = bounded(written.content());
+    private Bytes serializeResult(Object result) {
+        RoundTripCheck.Written written = writeAndVerify(result);
+        byte[] content = requireWithinLimit(written.content());
         if (written.deviation().isEmpty()) {
             written.warnings().forEach(warnings);
             return envelope(OutcomeKind.RESULT, content);
@@ -335,9 +335,9 @@ public final class OutcomeFormat {
         return gone();
     }
 
-    private Optional<Bytes> rendered(@Nullable Object response) {
+    private Optional<Bytes> render(@Nullable Object response) {
         try {
-            return writable(() -> responses.orElseThrow().write(response));
+            return writeOrReject(() -> responses.orElseThrow().write(response));
         } catch (UnusableValueException unstorable) {
             throw new ResultNotStorableException(operation, unstorable.getMessage() + ".", null);
         }
@@ -383,7 +383,7 @@ public final class OutcomeFormat {
         }
         return isResponse()
                 ? responses.orElseThrow().as(responses.orElseThrow().ofJson(json), type)
-                : writable(() -> ResultCodec.json().read(json.getBytes(StandardCharsets.UTF_8), type));
+                : writeOrReject(() -> ResultCodec.json().read(json.getBytes(StandardCharsets.UTF_8), type));
     }
 
     public boolean returnsNothing() {
@@ -412,9 +412,9 @@ public final class OutcomeFormat {
      * Serializes a result that the sent HTTP response will replace in the record later. Because of that replacement, a
      * result that cannot be stored does not fail the call, and is recorded as {@link OutcomeKind#GONE}.
      */
-    private Bytes replaceable(Object result) {
+    private Bytes serializeIfStorable(Object result) {
         try {
-            return stored(result);
+            return serializeResult(result);
         } catch (ResultNotStorableException unstorable) {
             return gone();
         }
@@ -428,7 +428,7 @@ public final class OutcomeFormat {
     public Bytes answered(Bytes content) {
         try {
             return isReplayed && content.length() > 0
-                    ? coded(OutcomeKind.RESPONSE, OutcomeKind.CODED_RESPONSE, content.toArray())
+                    ? encode(OutcomeKind.RESPONSE, OutcomeKind.CODED_RESPONSE, content.toArray())
                     : gone();
         } catch (ResultNotStorableException unwritable) {
             return gone();
@@ -439,10 +439,10 @@ public final class OutcomeFormat {
      * Adds the outcome header to a serialized response or exception. If the application has its own codec, the content
      * passes through that codec first, so that the codec can encrypt these outcomes as well as results.
      */
-    private Bytes coded(OutcomeKind plain, OutcomeKind coded, byte[] content) {
+    private Bytes encode(OutcomeKind plain, OutcomeKind coded, byte[] content) {
         return codec instanceof JsonbResultCodec
                 ? envelope(plain, content)
-                : envelope(coded, writable(() -> codec.write(content, byte[].class)));
+                : envelope(coded, writeOrReject(() -> codec.write(content, byte[].class)));
     }
 
     /**
@@ -499,7 +499,7 @@ public final class OutcomeFormat {
         return responses;
     }
 
-    private RoundTripCheck.Written written(Object result) {
+    private RoundTripCheck.Written writeAndVerify(Object result) {
         // If the HTTP response can be stored in the result's place, a retry needs no field that accessors do not
         // return.
         StoredFields.Reach reach = http().isPresent() ? StoredFields.Reach.RETURNED : StoredFields.Reach.COMPUTED_FROM;
@@ -507,7 +507,7 @@ public final class OutcomeFormat {
                 ? RoundTripCheck.REMEDY
                 : "set whenSucceeded = REJECT if duplicates need no result";
         try {
-            return writable(() -> roundTrip.check(result, reach), () -> advice(remedy));
+            return writeOrReject(() -> roundTrip.check(result, reach), () -> advice(remedy));
         } catch (UnusableValueException mismatch) {
             throw new ResultNotStorableException(
                     operation, mismatch.getMessage() + advice(RoundTripCheck.REMEDY) + ".", null);
@@ -518,11 +518,11 @@ public final class OutcomeFormat {
         return "; " + ProtobufResults.explanation(type).orElse(usualRemedy);
     }
 
-    private <T> T writable(Supplier<T> writing) {
-        return writable(writing, () -> "");
+    private <T> T writeOrReject(Supplier<T> writing) {
+        return writeOrReject(writing, () -> "");
     }
 
-    private <T> T writable(Supplier<T> writing, Supplier<String> remedy) {
+    private <T> T writeOrReject(Supplier<T> writing, Supplier<String> remedy) {
         try {
             return writing.get();
         } catch (UnusableValueException mismatch) {
@@ -535,7 +535,7 @@ public final class OutcomeFormat {
         }
     }
 
-    private byte[] bounded(byte[] content) {
+    private byte[] requireWithinLimit(byte[] content) {
         if (content.length > maxResult) {
             throw new ResultNotStorableException(
                     operation,
@@ -554,10 +554,12 @@ public final class OutcomeFormat {
             return envelope(OutcomeKind.FAILURE, EMPTY);
         }
         return isReplayed
-                ? untilSent(
+                ? serializeUntilSent(
                         failure,
-                        () -> coded(
-                                OutcomeKind.REJECTION, OutcomeKind.CODED_REJECTION, bounded(rejections.write(failure))))
+                        () -> encode(
+                                OutcomeKind.REJECTION,
+                                OutcomeKind.CODED_REJECTION,
+                                requireWithinLimit(rejections.write(failure))))
                 : rejected();
     }
 

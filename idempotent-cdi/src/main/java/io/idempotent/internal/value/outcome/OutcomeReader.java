@@ -56,12 +56,12 @@ public final class OutcomeReader {
     @Nullable
     public Object replay(Bytes outcome) throws Exception {
         if (request.isEmpty()) {
-            return withoutRequest(outcome);
+            return replayWithoutRequest(outcome);
         }
         Object result = request.get()
                 .replay(
                         OutcomeKind.of(outcome) == OutcomeKind.NOTHING
-                                ? Beginning.ended(() -> withoutRequest(outcome))
+                                ? Beginning.ended(() -> replayWithoutRequest(outcome))
                                 : beginning(outcome));
         // The result is null if only the HTTP response was stored. The intercepted method must still return something,
         // so return its type's default value, such as 0 or null. The library's JAX-RS filter discards that value and
@@ -71,24 +71,24 @@ public final class OutcomeReader {
                 : result;
     }
 
-    private @Nullable Object withoutRequest(Bytes outcome) throws Exception {
+    private @Nullable Object replayWithoutRequest(Bytes outcome) throws Exception {
         return switch (OutcomeKind.of(outcome)) {
-            case NOTHING -> nothing(OutcomeKind.content(outcome).length > 0);
+            case NOTHING -> replayNothing(OutcomeKind.content(outcome).length > 0);
             case RESULT -> read(OutcomeKind.content(outcome), type);
-            case REJECTION -> throw rejection(OutcomeKind.content(outcome));
-            case CODED_REJECTION -> throw rejection(decoded(outcome));
+            case REJECTION -> throw readRejection(OutcomeKind.content(outcome));
+            case CODED_REJECTION -> throw readRejection(decode(outcome));
             case FAILURE -> throw IdempotencyException.of(Refusal.FAILED, operation);
             case GONE -> throw gone();
-            case RESPONSE -> response(OutcomeKind.content(outcome));
-            case CODED_RESPONSE -> response(decoded(outcome));
+            case RESPONSE -> readResponse(OutcomeKind.content(outcome));
+            case CODED_RESPONSE -> readResponse(decode(outcome));
             case FILTERED, FILTERED_REJECTION, EXACT_REJECTION ->
-                withoutRequest(parsed(outcome).unfiltered());
+                replayWithoutRequest(parse(outcome).unfiltered());
             case EXACT -> {
-                OutcomeWithResponse exact = parsed(outcome);
+                OutcomeWithResponse exact = parse(outcome);
                 if (!exact.isReplayableWithoutResponse()) {
                     throw gone();
                 }
-                yield withoutRequest(exact.unfiltered());
+                yield replayWithoutRequest(exact.unfiltered());
             }
         };
     }
@@ -103,18 +103,18 @@ public final class OutcomeReader {
     public Beginning beginning(Bytes outcome) {
         return switch (OutcomeKind.of(outcome)) {
             case NOTHING -> Beginning.ended(() -> null);
-            case RESULT -> given(read(OutcomeKind.content(outcome), type));
-            case REJECTION -> rejected(rejection(OutcomeKind.content(outcome)));
-            case CODED_REJECTION -> rejected(rejection(decoded(outcome)));
+            case RESULT -> endWithResult(read(OutcomeKind.content(outcome), type));
+            case REJECTION -> endWithRejection(readRejection(OutcomeKind.content(outcome)));
+            case CODED_REJECTION -> endWithRejection(readRejection(decode(outcome)));
             case FAILURE -> throw IdempotencyException.of(Refusal.FAILED, operation);
             case GONE -> throw gone();
             case RESPONSE -> Beginning.answered(Bytes.of(OutcomeKind.content(outcome)));
-            case CODED_RESPONSE -> Beginning.answered(Bytes.of(decoded(outcome)));
-            case FILTERED, FILTERED_REJECTION, EXACT, EXACT_REJECTION -> beginning(parsed(outcome));
+            case CODED_RESPONSE -> Beginning.answered(Bytes.of(decode(outcome)));
+            case FILTERED, FILTERED_REJECTION, EXACT, EXACT_REJECTION -> replayExact(parse(outcome));
         };
     }
 
-    private Beginning beginning(OutcomeWithResponse outcome) {
+    private Beginning replayExact(OutcomeWithResponse outcome) {
         if (outcome.response().length() > 0) {
             if (outcome.rule() != Rule.TIMED && OutcomeKind.of(outcome.response()) == OutcomeKind.GONE) {
                 warnings.accept(
@@ -126,7 +126,7 @@ public final class OutcomeReader {
             return new Beginning(
                     Optional.empty(),
                     beginning(outcome.response()).content(),
-                    () -> withoutRequest(outcome.unfiltered()));
+                    () -> replayWithoutRequest(outcome.unfiltered()));
         }
         if (!outcome.isReplayableWithoutResponse()) {
             warnings.accept(
@@ -140,27 +140,27 @@ public final class OutcomeReader {
         return beginning(outcome.unfiltered());
     }
 
-    private OutcomeWithResponse parsed(Bytes outcome) {
+    private OutcomeWithResponse parse(Bytes outcome) {
         return OutcomeWithResponse.read(outcome).orElseThrow(this::gone);
     }
 
-    private Object response(byte[] content) {
+    private Object readResponse(byte[] content) {
         return responses
                 .flatMap(format -> format.read(Bytes.of(content)).map(response -> format.as(response, type)))
                 .orElseThrow(this::gone);
     }
 
-    private static Beginning given(Object result) {
+    private static Beginning endWithResult(Object result) {
         return Beginning.ended(() -> result);
     }
 
-    private static Beginning rejected(Exception rejection) {
+    private static Beginning endWithRejection(Exception rejection) {
         return Beginning.ended(() -> {
             throw rejection;
         });
     }
 
-    private Exception rejection(byte[] content) {
+    private Exception readRejection(byte[] content) {
         return rejections.read(content).orElseThrow(this::gone);
     }
 
@@ -168,7 +168,7 @@ public final class OutcomeReader {
      * Replays a stored null result. The duplicate is rejected instead if the method's return type has changed since:
      * the method was void and now returns a value, or it now returns a primitive.
      */
-    private @Nullable Object nothing(boolean hadNoResult) {
+    private @Nullable Object replayNothing(boolean hadNoResult) {
         boolean isPrimitive = type instanceof Class<?> simple && simple.isPrimitive();
         if (!isVoid(type) && (hadNoResult || isPrimitive)) {
             throw gone();
@@ -176,7 +176,7 @@ public final class OutcomeReader {
         return null;
     }
 
-    private byte[] decoded(Bytes all) {
+    private byte[] decode(Bytes all) {
         return (byte[]) read(OutcomeKind.content(all), byte[].class);
     }
 

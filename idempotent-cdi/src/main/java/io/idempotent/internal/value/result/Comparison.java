@@ -47,7 +47,7 @@ public final class Comparison {
      * The class {@code JsonValue}, if it is present. JSON-P is optional, since an application with its own codec does
      * not need it.
      */
-    private static final Optional<Class<?>> JSON_VALUE = jsonValue();
+    private static final Optional<Class<?>> JSON_VALUE = loadJsonValueClass();
 
     /**
      * These types are compared by {@code equals}, because their fields hold caches that differ between equal objects.
@@ -91,7 +91,7 @@ public final class Comparison {
         this.isStoredAsJson = isStoredAsJson;
     }
 
-    private static Optional<Class<?>> jsonValue() {
+    private static Optional<Class<?>> loadJsonValueClass() {
         try {
             return Optional.of(Class.forName("jakarta.json.JsonValue", false, Comparison.class.getClassLoader()));
         } catch (ClassNotFoundException absent) {
@@ -148,12 +148,12 @@ public final class Comparison {
      */
     @Nullable
     String difference(Object first, Object again) {
-        return at("it", different(first, again));
+        return at("it", compareValues(first, again));
     }
 
     /** Returns whether two values are equal in all their fields. */
     boolean isEqual(@Nullable Object first, @Nullable Object again) {
-        return (first == null) == (again == null) && different(first, again) == null;
+        return (first == null) == (again == null) && compareValues(first, again) == null;
     }
 
     /**
@@ -165,7 +165,7 @@ public final class Comparison {
         return difference != null && difference.startsWith(" ") ? place + difference : difference;
     }
 
-    private @Nullable String different(@Nullable Object first, @Nullable Object again) {
+    private @Nullable String compareValues(@Nullable Object first, @Nullable Object again) {
         metNull |= first == null;
         if (first == again) {
             return null;
@@ -178,23 +178,23 @@ public final class Comparison {
             return again == null ? " would come back as null" : " is null, and would come back with a value";
         }
         if (first instanceof Optional<?> some && again instanceof Optional<?> other) {
-            return different(some.orElse(null), other.orElse(null));
+            return compareValues(some.orElse(null), other.orElse(null));
         }
         if (isValue(first)) {
             if (isAltered(first, again)) {
-                deviations.add("a value" + other(first, again));
+                deviations.add("a value" + describeMismatch(first, again));
             }
-            return isSame(first, again) ? null : other(first, again);
+            return isSame(first, again) ? null : describeMismatch(first, again);
         }
         if (first instanceof Collection<?> some && again instanceof Collection<?> others) {
-            return elements(some, others);
+            return compareElements(some, others);
         }
         if (first instanceof Map<?, ?> some && again instanceof Map<?, ?> others) {
-            return entries(some, others);
+            return compareEntries(some, others);
         }
         return first.getClass().isArray() && first.getClass() == again.getClass()
-                ? array(first, again)
-                : fields(first, again);
+                ? compareArrays(first, again)
+                : compareFields(first, again);
     }
 
     private static boolean isAltered(Object first, Object again) {
@@ -248,21 +248,21 @@ public final class Comparison {
         return object.getClass().getTypeName();
     }
 
-    private @Nullable String array(Object first, Object again) {
+    private @Nullable String compareArrays(Object first, Object again) {
         int length = Array.getLength(first);
         if (length != Array.getLength(again)) {
             return " would come back with another length";
         }
         String difference = null;
         for (int i = 0; i < length && difference == null; i++) {
-            difference = at("an element", different(Array.get(first, i), Array.get(again, i)));
+            difference = at("an element", compareValues(Array.get(first, i), Array.get(again, i)));
         }
         return difference;
     }
 
-    private @Nullable String elements(Collection<?> first, Collection<?> again) {
+    private @Nullable String compareElements(Collection<?> first, Collection<?> again) {
         if (first instanceof Set != again instanceof Set) {
-            return other(first, again);
+            return describeMismatch(first, again);
         }
         if (first.size() != again.size()) {
             return " would come back with other elements";
@@ -271,12 +271,12 @@ public final class Comparison {
         Iterator<?> next = again.iterator();
         UnaryOperator<@Nullable Object> partner = isOrdered ? any -> next.next() : new SetPartners(again)::take;
         for (Object element : first) {
-            String difference = different(element, partner.apply(element));
+            String difference = compareValues(element, partner.apply(element));
             if (difference != null) {
                 return at("an element", difference);
             }
         }
-        return ownFields(first, again);
+        return compareOwnFields(first, again);
     }
 
     /** Returns whether an object is compared by its fields, and not by {@code equals} or by its elements. */
@@ -289,37 +289,37 @@ public final class Comparison {
 
     /** Returns whether a value that was deserialized may stand for the original. */
     static boolean matches(@Nullable Object first, @Nullable Object again) {
-        return new Comparison().different(first, again) == null;
+        return new Comparison().compareValues(first, again) == null;
     }
 
-    private @Nullable String entries(Map<?, ?> first, Map<?, ?> again) {
-        String difference = elements(first.keySet(), again.keySet());
+    private @Nullable String compareEntries(Map<?, ?> first, Map<?, ?> again) {
+        String difference = compareElements(first.keySet(), again.keySet());
         for (Map.Entry<?, ?> entry : first.entrySet()) {
             difference = difference == null
-                    ? at("a value", different(entry.getValue(), again.get(entry.getKey())))
+                    ? at("a value", compareValues(entry.getValue(), again.get(entry.getKey())))
                     : difference;
         }
-        return difference == null ? ownFields(first, again) : difference;
+        return difference == null ? compareOwnFields(first, again) : difference;
     }
 
     /** Compares the fields that an application's own collection or map class declares in addition to its elements. */
-    private @Nullable String ownFields(Object first, Object again) {
-        return JdkClasses.contains(again.getClass()) ? null : fields(first, again);
+    private @Nullable String compareOwnFields(Object first, Object again) {
+        return JdkClasses.contains(again.getClass()) ? null : compareFields(first, again);
     }
 
-    private static String other(Object first, Object again) {
+    private static String describeMismatch(Object first, Object again) {
         return first.getClass() == again.getClass()
                 ? " would come back as another " + nameOf(again)
                 : " is a " + nameOf(first) + ", and would come back as a " + nameOf(again);
     }
 
-    private @Nullable String fields(Object first, Object again) {
+    private @Nullable String compareFields(Object first, Object again) {
         Class<?> type = first.getClass();
         if (type != again.getClass()) {
-            return other(first, again);
+            return describeMismatch(first, again);
         }
         if (HAS_VALUE_EQUALITY.get(type)) {
-            return first.equals(again) ? null : other(first, again);
+            return first.equals(again) ? null : describeMismatch(first, again);
         }
         if (EXTENDS_FOREIGN_STATE.get(type)) {
             return " is a " + nameOf(first) + ", which has fields that cannot be compared";
@@ -327,19 +327,20 @@ public final class Comparison {
         if (compared.put(first, again) == again) {
             return null;
         }
-        identity(first, again);
+        compareIdentity(first, again);
         metEntity |= ResultFields.isEntity(first);
         metInitializedField |= isStoredAsJson && InitializedFields.areIn(first);
         for (Field field : VISIBLE_TRANSIENTS.get(type)) {
-            if (!Objects.equals(visible(field, first), visible(field, again))) {
+            if (!Objects.equals(readVisible(field, first), readVisible(field, again))) {
                 deviations.add(place(field, first) + " is transient");
             }
         }
         String difference = null;
         for (Field field : state(first)) {
             if (difference == null) {
-                difference =
-                        isStoredAsJson && isIgnored(field, first) ? " is hidden from JSON" : field(field, first, again);
+                difference = isStoredAsJson && isIgnored(field, first)
+                        ? " is hidden from JSON"
+                        : compareField(field, first, again);
                 difference = difference == null ? null : at(place(field, first), difference);
             }
         }
@@ -347,14 +348,14 @@ public final class Comparison {
             if (difference == null && value(field, first) != null) {
                 difference = at(
                         place(field, first),
-                        Kotlin.isLazy(field) ? lazy(field, first, again) : dropped(field, first, again));
+                        Kotlin.isLazy(field) ? compareLazy(field, first, again) : compareDropped(field, first, again));
             }
         }
         return difference;
     }
 
     /** Notes it if only one of two distinct objects is one of the {@link Constants}, or if they are two constants. */
-    private void identity(Object first, Object again) {
+    private void compareIdentity(Object first, Object again) {
         Constants constants = Constants.of(first.getClass());
         Optional<String> name = constants.nameOf(first).or(() -> constants.nameOf(again));
         if (name.isEmpty()) {
@@ -370,12 +371,12 @@ public final class Comparison {
     }
 
     /** Compares a Kotlin property that is declared with {@code by lazy}, if the original has computed its value. */
-    private @Nullable String lazy(Field field, Object first, Object again) {
+    private @Nullable String compareLazy(Field field, Object first, Object again) {
         try {
             Method isInitialized = field.getType().getMethod("isInitialized");
             Method getValue = field.getType().getMethod("getValue");
             return Boolean.TRUE.equals(isInitialized.invoke(value(field, first)))
-                    ? different(getValue.invoke(value(field, first)), getValue.invoke(value(field, again)))
+                    ? compareValues(getValue.invoke(value(field, first)), getValue.invoke(value(field, again)))
                     : null;
         } catch (ReflectiveOperationException failure) {
             return " cannot be computed again";
@@ -386,7 +387,7 @@ public final class Comparison {
      * Checks that callers do not miss a transient field that has no accessor of its own. A method with another name may
      * return the field, and is harmless only if it computes the same value again for the copy.
      */
-    private @Nullable String dropped(Field field, Object first, Object again) {
+    private @Nullable String compareDropped(Field field, Object first, Object again) {
         Object value = value(field, first);
         List<Method> readers = Accessors.others(first.getClass()).stream()
                 .filter(method -> method.getReturnType().isAssignableFrom(field.getType()))
@@ -398,24 +399,24 @@ public final class Comparison {
             if (!Accessors.isCallable(reader, first.getClass())) {
                 doubts.add(place(field, first) + " is transient, and " + reader.getName() + "() may return it");
             } else if (Objects.equals(value, Accessors.peekOrNull(reader, first))) {
-                return different(value, Accessors.peekOrNull(reader, again));
+                return compareValues(value, Accessors.peekOrNull(reader, again));
             }
         }
         return null;
     }
 
     /** Returns a field's value as callers see it, which a getter may compute on first use. */
-    private static @Nullable Object visible(Field field, Object owner) {
-        Optional<Method> getter = getter(field).filter(Method::trySetAccessible);
+    private static @Nullable Object readVisible(Field field, Object owner) {
+        Optional<Method> getter = findGetter(field).filter(Method::trySetAccessible);
         return getter.isEmpty() || Modifier.isPublic(field.getModifiers())
                 ? value(field, owner)
                 : Accessors.peekOrNull(getter.get(), owner);
     }
 
-    private @Nullable String field(Field field, Object first, Object again) {
+    private @Nullable String compareField(Field field, Object first, Object again) {
         if (Modifier.isTransient(field.getModifiers())) {
             // Call the accessor first, because a transient field may be a cache that its accessor fills.
-            getter(field).ifPresent(getter -> List.of(first, again).forEach(owner -> read(getter, owner)));
+            findGetter(field).ifPresent(getter -> List.of(first, again).forEach(owner -> read(getter, owner)));
             if (value(field, first) != null && !Modifier.isPublic(field.getModifiers())) {
                 Accessors.namedAfter(field, again.getClass()).stream()
                         .filter(accessor -> !Accessors.isGetter(accessor))
@@ -430,16 +431,18 @@ public final class Comparison {
                 && isEmpty(copy)
                 && !(first instanceof Record)
                 && !Modifier.isPublic(field.getModifiers())
-                && getter(field).filter(getter -> isEmpty(read(getter, first))).isPresent()) {
+                && findGetter(field)
+                        .filter(getter -> isEmpty(read(getter, first)))
+                        .isPresent()) {
             return null;
         }
         if (isStoredAsJson && value != null && copy == null && Visibility.isHidden(first.getClass(), field.getName())) {
             return " would come back as null, because an annotation such as @JsonbTransient or @XmlTransient hides it";
         }
-        return different(value, copy);
+        return compareValues(value, copy);
     }
 
-    private static Optional<Method> getter(Field field) {
+    private static Optional<Method> findGetter(Field field) {
         return DeclaredTypes.methods(field.getDeclaringClass()).stream()
                 .filter(method -> method.getParameterCount() == 0
                         && Modifier.isPublic(method.getModifiers())
@@ -471,7 +474,7 @@ public final class Comparison {
         if (!isTransientInt || Weaving.isWoven(field)) {
             return false;
         }
-        return Modifier.isPublic(field.getModifiers()) || getter(field).isPresent();
+        return Modifier.isPublic(field.getModifiers()) || findGetter(field).isPresent();
     }
 
     /**
@@ -489,7 +492,7 @@ public final class Comparison {
     public static boolean lacks(Object object, Object other) {
         return Arrays.stream(state(object))
                 .filter(field -> hasDefaultValue(field, object))
-                .anyMatch(field -> new Comparison().different(value(field, object), value(field, other)) != null);
+                .anyMatch(field -> new Comparison().compareValues(value(field, object), value(field, other)) != null);
     }
 
     /** Returns whether the field is null, zero or false, as an element of a new array is. */

@@ -25,17 +25,17 @@ public final class EntityRelations {
 
     /** Returns a warning if the result type contains a lazy or two-way JPA relation at any depth. */
     public static Optional<String> warning(Type result) {
-        return ContainedClasses.find(result, field -> true, EntityRelations::relation)
+        return ContainedClasses.find(result, field -> true, EntityRelations::findRelation)
                 .map(relation -> "the result has the lazy or two-way JPA relation " + relation
                         + ", and a call that returns a proxy or a cycle there rolls back; "
                         + RoundTripCheck.REMEDY);
     }
 
-    private static Optional<String> relation(Class<?> type) {
-        return relation(DeclaredTypes.fields(type)).or(() -> relation(DeclaredTypes.methods(type)));
+    private static Optional<String> findRelation(Class<?> type) {
+        return findRelation(DeclaredTypes.fields(type)).or(() -> findRelation(DeclaredTypes.methods(type)));
     }
 
-    private static <T extends Member & AnnotatedElement> Optional<String> relation(List<T> members) {
+    private static <T extends Member & AnnotatedElement> Optional<String> findRelation(List<T> members) {
         for (T member : members) {
             if (Arrays.stream(member.getAnnotations()).anyMatch(EntityRelations::isLazyOrTwoWay)) {
                 return Optional.of(member.getDeclaringClass().getName() + "." + member.getName());
@@ -46,11 +46,11 @@ public final class EntityRelations {
 
     private static boolean isLazyOrTwoWay(Annotation annotation) {
         return RELATION.matcher(annotation.annotationType().getName()).matches()
-                && (attribute(annotation, "fetch").equals("LAZY")
-                        || !attribute(annotation, "mappedBy").isEmpty());
+                && (readAttribute(annotation, "fetch").equals("LAZY")
+                        || !readAttribute(annotation, "mappedBy").isEmpty());
     }
 
-    private static String attribute(Annotation annotation, String name) {
+    private static String readAttribute(Annotation annotation, String name) {
         try {
             return annotation
                     .annotationType()

@@ -76,7 +76,7 @@ final class ExactDates {
                             Class.forName(JDBC + name)
                                     .getConstructor(long.class)
                                     .newInstance(time);
-                        case "GregorianCalendar" -> calendar(time, parts);
+                        case "GregorianCalendar" -> readCalendar(time, parts);
                         default -> throw new UnusableValueException("it holds an unknown kind of date");
                     });
         } catch (ReflectiveOperationException missing) {
@@ -84,7 +84,7 @@ final class ExactDates {
         }
     }
 
-    private static Calendar calendar(long time, JsonArray parts) {
+    private static Calendar readCalendar(long time, JsonArray parts) {
         GregorianCalendar calendar = new GregorianCalendar(TimeZone.getTimeZone(parts.getString(5)), Locale.ROOT);
         calendar.setGregorianChange(new Date(parts.getJsonNumber(1).longValueExact()));
         calendar.setFirstDayOfWeek(parts.getInt(2));

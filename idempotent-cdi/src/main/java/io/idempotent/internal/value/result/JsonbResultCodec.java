@@ -125,15 +125,15 @@ public final class JsonbResultCodec implements ResultCodec {
 
     private static final Pattern BOOLEAN = Pattern.compile("(?i)\"?(?:true|false)\"?");
 
-    private final Jsonb writer = JsonbBuilder.create(standard().withPropertyVisibilityStrategy(Visibility.SHOWN));
-    private final Jsonb reader = JsonbBuilder.create(reading().withCreatorParametersRequired(true));
+    private final Jsonb writer = JsonbBuilder.create(standardConfig().withPropertyVisibilityStrategy(Visibility.SHOWN));
+    private final Jsonb reader = JsonbBuilder.create(readerConfig().withCreatorParametersRequired(true));
     private volatile @Nullable Jsonb lenientReader;
 
     /**
      * Returns the JSON-B configuration that writing and reading share. It retains null values, writes a byte array as
      * one Base64 string, and adds adapters for the types that JSON-B cannot read back.
      */
-    private static JsonbConfig standard() {
+    private static JsonbConfig standardConfig() {
         return new JsonbConfig()
                 .withNullValues(true)
                 .withBinaryDataStrategy(BinaryDataStrategy.BASE_64)
@@ -144,8 +144,8 @@ public final class JsonbResultCodec implements ResultCodec {
      * Returns the JSON-B configuration for reading. It adds the adapter for {@code Instant}. The configuration for
      * writing must not have that adapter, because JSON-B could then not write a map whose keys are instants.
      */
-    private static JsonbConfig reading() {
-        return standard().withPropertyVisibilityStrategy(Visibility.ALL).withAdapters(INSTANT);
+    private static JsonbConfig readerConfig() {
+        return standardConfig().withPropertyVisibilityStrategy(Visibility.ALL).withAdapters(INSTANT);
     }
 
     /**
@@ -155,12 +155,12 @@ public final class JsonbResultCodec implements ResultCodec {
     @Override
     public byte[] write(Object result, Type type) {
         if (type == byte[].class) {
-            return utf8(text(result, type));
+            return utf8(writeJson(result, type));
         }
         try {
             return new RoundTripCheck(this, type).write(result);
         } catch (RuntimeException checkFailed) {
-            return utf8(text(result, type));
+            return utf8(writeJson(result, type));
         }
     }
 
@@ -182,7 +182,7 @@ public final class JsonbResultCodec implements ResultCodec {
      */
     void writeTo(BoundedText out, Object value, Type type) {
         if (Comparison.isValue(value)) {
-            out.add(text(value, type));
+            out.add(writeJson(value, type));
             return;
         }
         try {
@@ -200,7 +200,7 @@ public final class JsonbResultCodec implements ResultCodec {
      * Returns the JSON of a result. If the declared type has {@code @JsonbTypeInfo}, the result is written as its
      * runtime class, because JSON-B would otherwise omit the subclass's properties.
      */
-    private String text(Object result, Type type) {
+    private String writeJson(Object result, Type type) {
         return rawType(type).isAnnotationPresent(JsonbTypeInfo.class)
                 ? writer.toJson(result)
                 : writer.toJson(result, type);
@@ -246,16 +246,16 @@ public final class JsonbResultCodec implements ResultCodec {
     }
 
     Object readPlain(String stored, Type type) {
-        Type ordered = ordered(type);
-        @Nullable Object whole = whole(stored, ordered);
-        @Nullable Object result = whole == null ? lenientReader().fromJson(stored, ordered) : whole;
+        Type ordered = toOrderedType(type);
+        @Nullable Object whole = readWhole(stored, ordered);
+        @Nullable Object result = whole == null ? getOrCreateLenientReader().fromJson(stored, ordered) : whole;
         if (result == null) {
             throw new IllegalArgumentException(
                     "The stored JSON was read as null, but this codec stores only non-null results");
         }
-        String again = text(result, type);
+        String again = writeJson(result, type);
         if (!again.equals(stored)) {
-            members(stored).requirePreserved(members(again), whole != null);
+            parseMembers(stored).requirePreserved(parseMembers(again), whole != null);
         }
         return result;
     }
@@ -264,7 +264,7 @@ public final class JsonbResultCodec implements ResultCodec {
      * Deserializes stored JSON, and requires a value for each component of a Java record. Returns null if a record
      * class has gained components since the JSON was stored, or if the JSON cannot be read at all.
      */
-    private @Nullable Object whole(String stored, Type type) {
+    private @Nullable Object readWhole(String stored, Type type) {
         try {
             return reader.fromJson(stored, type);
         } catch (JsonbException incomplete) {
@@ -276,14 +276,14 @@ public final class JsonbResultCodec implements ResultCodec {
      * Returns the JSON-B instance that accepts JSON in which components of a Java record are missing. It is created
      * lazily, since it is needed only after a record class has gained components.
      */
-    private Jsonb lenientReader() {
+    private Jsonb getOrCreateLenientReader() {
         Jsonb known = lenientReader;
-        Jsonb reader = known != null ? known : JsonbBuilder.create(reading());
+        Jsonb reader = known != null ? known : JsonbBuilder.create(readerConfig());
         lenientReader = reader;
         return reader;
     }
 
-    private StoredMembers members(String json) {
+    private StoredMembers parseMembers(String json) {
         return StoredMembers.of(parse(json));
     }
 
@@ -294,7 +294,7 @@ public final class JsonbResultCodec implements ResultCodec {
     /**
      * Replaces {@code Set} and {@code Map} with their linked classes, because JSON-B otherwise loses the stored order.
      */
-    private static Type ordered(Type type) {
+    private static Type toOrderedType(Type type) {
         if (!(type instanceof ParameterizedType generic)) {
             return type;
         }
@@ -302,7 +302,7 @@ public final class JsonbResultCodec implements ResultCodec {
         return DeclaredTypes.generic(
                 raw == Set.class ? LinkedHashSet.class : raw == Map.class ? LinkedHashMap.class : raw,
                 Arrays.stream(generic.getActualTypeArguments())
-                        .map(JsonbResultCodec::ordered)
+                        .map(JsonbResultCodec::toOrderedType)
                         .toList());
     }
 

@@ -148,38 +148,38 @@ public final class ResultTypes {
     public static Optional<String> problem(
             Type declared, Use use, Optional<ResultCodec> json, Consumer<String> warning) {
         ResultTypes check = new ResultTypes(use, json, false);
-        Optional<String> problem = check.problem(declared);
+        Optional<String> problem = check.findProblem(declared);
         if (problem.isPresent()
-                && new ResultTypes(use, json, true).problem(declared).isPresent()) {
-            return problem.map(text -> check.explained(declared, text));
+                && new ResultTypes(use, json, true).findProblem(declared).isPresent()) {
+            return problem.map(text -> check.explain(declared, text));
         }
         problem.or(() -> check.doubts.stream().findFirst())
-                .map(text -> check.explained(declared, text))
+                .map(text -> check.explain(declared, text))
                 .ifPresent(doubt -> warning.accept("the result type may not be storable: " + doubt));
         return Optional.empty();
     }
 
-    private Optional<String> problem(Type declared) {
+    private Optional<String> findProblem(Type declared) {
         boolean isOpen = declared instanceof TypeVariable || declared instanceof WildcardType;
         Type type = isOpen ? Object.class : declared;
         try {
-            Object sample = of(type);
+            Object sample = createSample(type);
             return sample == null || use != Use.JSON || isSettled()
                     ? Optional.empty()
-                    : problem(declared, new RoundTripCheck(json.orElseThrow(), type), sample);
+                    : findProblem(declared, new RoundTripCheck(json.orElseThrow(), type), sample);
         } catch (UnusableValueException unsupportedType) {
             return Optional.ofNullable(unsupportedType.getMessage());
         } catch (RuntimeException | StackOverflowError | LinkageError failure) {
-            return reportedByJsonb(declared, failure);
+            return describeJsonbFailure(declared, failure);
         }
     }
 
-    private static Optional<String> problem(Type declared, RoundTripCheck roundTrip, Object sample) {
+    private static Optional<String> findProblem(Type declared, RoundTripCheck roundTrip, Object sample) {
         try {
             roundTrip.write(sample);
             return Optional.empty();
         } catch (UnusableValueException mismatch) {
-            return Optional.of(notReplayable(declared, String.valueOf(mismatch.getMessage())));
+            return Optional.of(describeNotReplayable(declared, String.valueOf(mismatch.getMessage())));
         }
     }
 
@@ -192,9 +192,9 @@ public final class ResultTypes {
     }
 
     /** Names a protobuf message as the cause of the problem, unless the type would fail with any codec. */
-    private String explained(Type declared, String problem) {
+    private String explain(Type declared, String problem) {
         if (use != Use.JSON
-                || new ResultTypes(Use.OTHER, json, false).problem(declared).isPresent()) {
+                || new ResultTypes(Use.OTHER, json, false).findProblem(declared).isPresent()) {
             return problem;
         }
         return ProtobufResults.explanation(declared)
@@ -202,7 +202,7 @@ public final class ResultTypes {
                 .orElse(problem);
     }
 
-    private static String notReplayable(Type declared, String why) {
+    private static String describeNotReplayable(Type declared, String why) {
         return declared.getTypeName() + " could not be replayed: " + why + "; " + RoundTripCheck.REMEDY;
     }
 
@@ -210,7 +210,7 @@ public final class ResultTypes {
      * Returns the deployment error for a failure to serialize a sample result, if JSON-B itself has failed. Returns
      * empty if the application's code has thrown, because the made-up sample values may be the cause.
      */
-    private static Optional<String> reportedByJsonb(Type declared, Throwable failure) {
+    private static Optional<String> describeJsonbFailure(Type declared, Throwable failure) {
         Throwable root = Problem.rootCause(failure);
         if (root instanceof IllegalAccessException) {
             return Optional.of(declared.getTypeName()
@@ -218,42 +218,42 @@ public final class ResultTypes {
                     + " what it contains, or provide a ResultCodec");
         }
         return RoundTripCheck.isOfJsonb(failure)
-                ? Optional.of(notReplayable(declared, "JSON-B reports \"" + root.getMessage() + '"'))
+                ? Optional.of(describeNotReplayable(declared, "JSON-B reports \"" + root.getMessage() + '"'))
                 : Optional.empty();
     }
 
     /** Builds a sample result of this type. Returns null if that is impossible, or there is nothing to check. */
-    private @Nullable Object of(Type type) {
+    private @Nullable Object createSample(Type type) {
         if (!around.add(type)) {
             return null;
         }
         try {
             if (type instanceof ParameterizedType generic) {
-                return of((Class<?>) generic.getRawType(), generic.getActualTypeArguments());
+                return createSample((Class<?>) generic.getRawType(), generic.getActualTypeArguments());
             }
             if (type instanceof WildcardType wildcard) {
-                return of(wildcard.getUpperBounds()[0]);
+                return createSample(wildcard.getUpperBounds()[0]);
             }
             if (type instanceof GenericArrayType array) {
-                of(array.getGenericComponentType());
+                createSample(array.getGenericComponentType());
             }
-            return type instanceof Class<?> simple ? of(simple, new Type[0]) : null;
+            return type instanceof Class<?> simple ? createSample(simple, new Type[0]) : null;
         } finally {
             around.remove(type);
         }
     }
 
-    private @Nullable Object of(Class<?> type, Type[] arguments) {
+    private @Nullable Object createSample(Class<?> type, Type[] arguments) {
         requireValue(type);
         List<@Nullable Object> inside = new ArrayList<>();
         for (Type argument : arguments) {
-            inside.add(of(argument));
+            inside.add(createSample(argument));
         }
         if (type.isRecord()) {
             return record(type, inside);
         }
         if (type.isArray()) {
-            return array(type.getComponentType());
+            return createArray(type.getComponentType());
         }
         if (use != Use.JSON) {
             return null;
@@ -261,7 +261,7 @@ public final class ResultTypes {
         if (!inside.isEmpty() && !JdkClasses.contains(type)) {
             probe(type);
         }
-        return inside.isEmpty() ? single(type) : inside.contains(null) ? null : container(type, inside);
+        return inside.isEmpty() ? createSingle(type) : inside.contains(null) ? null : createContainer(type, inside);
     }
 
     private void requireValue(Class<?> type) {
@@ -290,8 +290,8 @@ public final class ResultTypes {
                 || DeclaredTypes.hierarchy(type).stream().anyMatch(each -> names.contains(each.getName()));
     }
 
-    private @Nullable Object array(Class<?> of) {
-        Object element = of(of);
+    private @Nullable Object createArray(Class<?> of) {
+        Object element = createSample(of);
         if (element == null) {
             return null;
         }
@@ -300,7 +300,7 @@ public final class ResultTypes {
         return array;
     }
 
-    private static @Nullable Object container(Class<?> type, List<@Nullable Object> inside) {
+    private static @Nullable Object createContainer(Class<?> type, List<@Nullable Object> inside) {
         Object first = inside.get(0);
         if (type == Optional.class) {
             return Optional.ofNullable(first);
@@ -317,7 +317,7 @@ public final class ResultTypes {
         return type.isAssignableFrom(List.class) ? Collections.singletonList(first) : null;
     }
 
-    private @Nullable Object single(Class<?> type) {
+    private @Nullable Object createSingle(Class<?> type) {
         Object known = RoundTripCheck.SINGLE_VALUES.get(
                 MethodType.methodType(type).wrap().returnType());
         if (known != null || type.isEnum()) {
@@ -327,7 +327,7 @@ public final class ResultTypes {
         }
         if (JdkClasses.contains(type)) {
             if (!isStorableOfJdk(type)) {
-                doubts.add(notReplayable(type, "JSON has no form for it"));
+                doubts.add(describeNotReplayable(type, "JSON has no form for it"));
             }
             return null;
         }
@@ -339,7 +339,7 @@ public final class ResultTypes {
             probe(type);
             return null;
         }
-        return bean(type);
+        return createBean(type);
     }
 
     private static boolean isStorableOfJdk(Class<?> type) {
@@ -355,20 +355,20 @@ public final class ResultTypes {
      */
     private void probe(Class<?> type) {
         if (!ResultClasses.isMappedByJsonb(type)) {
-            doubting(() -> verify(bean(type), type));
+            collectDoubts(() -> verify(createBean(type), type));
         } else if (!ResultClasses.hasAdapter(type)) {
             // A JSON-B format annotation may round the made-up values of a sample, which would look like data loss. So
             // check only the types of the fields.
-            doubting(() -> {
-                Arrays.stream(ResultFields.stateOf(type)).forEach(this::of);
+            collectDoubts(() -> {
+                Arrays.stream(ResultFields.stateOf(type)).forEach(this::createSample);
                 Arrays.stream(type.getConstructors())
                         .filter(each -> each.getParameterCount() == 0)
-                        .forEach(this::created);
+                        .forEach(this::instantiateAndCheck);
             });
         }
     }
 
-    private void doubting(Runnable check) {
+    private void collectDoubts(Runnable check) {
         try {
             check.run();
         } catch (UnusableValueException unusual) {
@@ -379,11 +379,11 @@ public final class ResultTypes {
         }
     }
 
-    private @Nullable Object created(Constructor<?> withoutParameters) {
-        Object created = made(withoutParameters);
+    private @Nullable Object instantiateAndCheck(Constructor<?> withoutParameters) {
+        Object created = instantiate(withoutParameters);
         Optional.ofNullable(created)
                 .flatMap(InitializedFields::lostTime)
-                .ifPresent(field -> doubts.add(notReplayable(
+                .ifPresent(field -> doubts.add(describeNotReplayable(
                         withoutParameters.getDeclaringClass(),
                         "its constructor would set '" + field.getName() + "' anew")));
         return created;
@@ -407,20 +407,20 @@ public final class ResultTypes {
                     ? Array.get(Array.newInstance(component.getType(), 1), 0)
                     : variable >= 0 && variable < arguments.size()
                             ? arguments.get(variable)
-                            : member(type, component.getName(), () -> of(component.getGenericType()));
+                            : sampleMember(type, component.getName(), () -> createSample(component.getGenericType()));
         }
         Class<?>[] types =
                 Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
         try {
-            return use == Use.JSON ? made(type.getDeclaredConstructor(types), values) : null;
+            return use == Use.JSON ? instantiate(type.getDeclaredConstructor(types), values) : null;
         } catch (NoSuchMethodException impossible) {
             return null;
         }
     }
 
-    private @Nullable Object bean(Class<?> type) {
+    private @Nullable Object createBean(Class<?> type) {
         if (SealedTypes.hasVariants(type) && Modifier.isAbstract(type.getModifiers())) {
-            variants(type);
+            checkVariants(type);
             return null;
         }
         if (Modifier.isAbstract(type.getModifiers())) {
@@ -445,11 +445,11 @@ public final class ResultTypes {
             return null;
         }
         try {
-            Object bean = created(type.getDeclaredConstructor());
+            Object bean = instantiateAndCheck(type.getDeclaredConstructor());
             if (bean == null || isEmptiest || fill(bean)) {
                 return bean;
             }
-            doubting(() -> verify(bean, type));
+            collectDoubts(() -> verify(bean, type));
             return null;
         } catch (NoSuchMethodException none) {
             if (!ResultClasses.isStoredByFields(type)) {
@@ -459,18 +459,18 @@ public final class ResultTypes {
                                 : " has no constructor without parameters, so JSON-B cannot build it: add one, or"
                                         + " annotate another one with @JsonbCreator, or provide a ResultCodec"));
             }
-            verify(constructed(type), type);
+            verify(constructFromFields(type), type);
             return null;
         }
     }
 
     /** Checks each variant of a sealed type. For the emptiest result, one storable variant is enough. */
-    private void variants(Class<?> sealed) {
+    private void checkVariants(Class<?> sealed) {
         List<UnusableValueException> problems = new ArrayList<>();
         Collection<Type> variants = SealedTypes.variants(sealed).values();
         for (Type variant : variants) {
             try {
-                verify(of(variant), sealed);
+                verify(createSample(variant), sealed);
             } catch (UnusableValueException unstorable) {
                 problems.add(unstorable);
             }
@@ -484,10 +484,10 @@ public final class ResultTypes {
      * Builds a sample of a class whose constructors all have parameters. It returns null if they reject the sample
      * values.
      */
-    private @Nullable Object constructed(Class<?> type) {
+    private @Nullable Object constructFromFields(Class<?> type) {
         Map<Field, @Nullable Object> values = new LinkedHashMap<>();
         for (Field field : ResultFields.stateOf(type)) {
-            Object value = Modifier.isTransient(field.getModifiers()) ? null : of(field);
+            Object value = Modifier.isTransient(field.getModifiers()) ? null : createSample(field);
             // Leave a field out of the sample result if callers can neither read it nor pass it to a constructor. The
             // constructor may compute that field from the other fields, and a made-up value would contradict it.
             if (value != null && (StoredFields.isShown(field, type) || isParameter(field, type))) {
@@ -519,16 +519,16 @@ public final class ResultTypes {
         try {
             new RoundTripCheck(json.orElseThrow(), declared).write(sample);
         } catch (UnusableValueException mismatch) {
-            throw new UnusableValueException(notReplayable(declared, String.valueOf(mismatch.getMessage())));
+            throw new UnusableValueException(describeNotReplayable(declared, String.valueOf(mismatch.getMessage())));
         } catch (RuntimeException failure) {
-            reportedByJsonb(declared, failure).ifPresent(problem -> {
+            describeJsonbFailure(declared, failure).ifPresent(problem -> {
                 throw new UnusableValueException(problem);
             });
         }
     }
 
     /** Calls the constructor, and returns null if it rejects the sample values. */
-    private static @Nullable Object made(Constructor<?> constructor, @Nullable Object... values) {
+    private static @Nullable Object instantiate(Constructor<?> constructor, @Nullable Object... values) {
         try {
             constructor.setAccessible(true);
             return constructor.newInstance(values);
@@ -545,7 +545,7 @@ public final class ResultTypes {
             // never reach the superclass's field.
             boolean isOpen =
                     seen.add(field.getName()) && (field.getModifiers() & (Modifier.FINAL | Modifier.TRANSIENT)) == 0;
-            Object value = isOpen ? of(field) : null;
+            Object value = isOpen ? createSample(field) : null;
             isFilled |= value != null && isSet(field, bean, value);
         }
         return isFilled;
@@ -555,19 +555,20 @@ public final class ResultTypes {
      * Builds a sample for a field. An unstorable type only causes a warning, because the field may be null in all
      * results.
      */
-    private @Nullable Object of(Field field) {
+    private @Nullable Object createSample(Field field) {
         if (isEmptiest) {
             return null;
         }
-        return member(field.getDeclaringClass(), field.getName(), () -> {
+        return sampleMember(field.getDeclaringClass(), field.getName(), () -> {
             // A field that holds a JSON tree stays null in the sample result. Serializing the sample therefore cannot
             // reveal that no accessor returns the field, which a replay would lose. So check for the accessor here.
             if (JsonTree.of(field.getType()).isPresent()
                     && !StoredFields.mayBeStored(field, field.getDeclaringClass())) {
-                doubts.add(notReplayable(field.getDeclaringClass(), "no accessor returns '" + field.getName() + "'"));
+                doubts.add(describeNotReplayable(
+                        field.getDeclaringClass(), "no accessor returns '" + field.getName() + "'"));
             }
             try {
-                return of(field.getGenericType());
+                return createSample(field.getGenericType());
             } catch (UnusableValueException unusual) {
                 doubts.add(String.valueOf(unusual.getMessage()));
                 return null;
@@ -580,12 +581,13 @@ public final class ResultTypes {
      * dropped if the owning class has a JSON-B adapter or excludes the member from JSON, because JSON-B may then never
      * see that type.
      */
-    private @Nullable Object member(Class<?> owner, String name, Supplier<@Nullable Object> sampling) {
+    private @Nullable Object sampleMember(Class<?> owner, String name, Supplier<@Nullable Object> sampling) {
         int knownDoubts = doubts.size();
         int knownTrees = trees;
         Object sample = sampling.get();
         if (trees > knownTrees && ResultClasses.isMappedByJsonb(owner)) {
-            doubts.add(notReplayable(owner, "its annotations leave it to JSON-B, which cannot store a JSON tree"));
+            doubts.add(
+                    describeNotReplayable(owner, "its annotations leave it to JSON-B, which cannot store a JSON tree"));
         }
         if (doubts.size() > knownDoubts && (ResultClasses.hasAdapter(owner) || Visibility.isHidden(owner, name))) {
             doubts.subList(knownDoubts, doubts.size()).clear();

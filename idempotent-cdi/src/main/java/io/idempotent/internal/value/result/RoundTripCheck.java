@@ -174,15 +174,15 @@ public final class RoundTripCheck {
      */
     public Written check(Object result, Reach reach) {
         if (!(codec instanceof JsonbResultCodec json)) {
-            return verified(result, codec.write(result, type), Optional::empty);
+            return verify(result, codec.write(result, type), Optional::empty);
         }
         try {
-            return verified(result, json.writePlain(result, type, limit), () -> exact(result, json));
+            return verify(result, json.writePlain(result, type, limit), () -> tryWriteExact(result, json));
         } catch (RuntimeException plainFailure) {
             if (!TypedJson.isFor(type)) {
                 throw plainFailure;
             }
-            return typedInstead(result, json, reach, plainFailure);
+            return fallBackToTyped(result, json, reach, plainFailure);
         }
     }
 
@@ -190,13 +190,13 @@ public final class RoundTripCheck {
      * Deserializes the serialized result, and compares the copy with the original. Content above the size limit is not
      * checked, because it will be rejected as too large anyway.
      */
-    private Written verified(Object result, byte[] content, Supplier<Optional<Written>> exact) {
+    private Written verify(Object result, byte[] content, Supplier<Optional<Written>> exact) {
         boolean isAccepted = hasPassed && isUnchangedByConstructor(result);
         if (content.length > limit || (isAccepted && (isTrusted(type) || isOrdinary(result)))) {
             return new Written(content, Optional.empty());
         }
         try {
-            Comparison comparison = compared(result, content);
+            Comparison comparison = readBackAndCompare(result, content);
             hasPassed = isAccepted || (isClosed && !comparison.metNull());
             Written written = Written.of(content, comparison, Set.of());
             return written.deviation().isPresent() || comparison.metInitializedField() || comparison.metCopiedConstant()
@@ -229,9 +229,9 @@ public final class RoundTripCheck {
      * Writes the result as {@link TypedJson}. Returns empty unless that format preserves the result exactly and fits
      * the limit.
      */
-    private Optional<Written> exact(Object result, JsonbResultCodec json) {
+    private Optional<Written> tryWriteExact(Object result, JsonbResultCodec json) {
         try {
-            return Optional.of(typed(result, json, Reach.RETURNED))
+            return Optional.of(writeTyped(result, json, Reach.RETURNED))
                     .filter(typed -> typed.deviation().isEmpty() && typed.content().length <= limit);
         } catch (RuntimeException unsupported) {
             return Optional.empty();
@@ -278,21 +278,21 @@ public final class RoundTripCheck {
         }
     }
 
-    private Written typed(Object result, JsonbResultCodec json, Reach reach) {
+    private Written writeTyped(Object result, JsonbResultCodec json, Reach reach) {
         StoredFields fields = new StoredFields(reach);
         byte[] content = json.writeTyped(result, type, limit, fields);
-        return Written.of(content, compared(result, content), fields.computedFrom());
+        return Written.of(content, readBackAndCompare(result, content), fields.computedFrom());
     }
 
     /** Tries the fields that accessors return first, so that no other field is stored unless the replay needs one. */
-    private Written typedWithFewestFields(Object result, JsonbResultCodec json, Reach reach) {
+    private Written writeWithFewestFields(Object result, JsonbResultCodec json, Reach reach) {
         try {
-            return typed(result, json, Reach.RETURNED);
+            return writeTyped(result, json, Reach.RETURNED);
         } catch (UnusableValueException mismatch) {
             if (reach == Reach.RETURNED) {
                 throw mismatch;
             }
-            return typed(result, json, reach);
+            return writeTyped(result, json, reach);
         }
     }
 
@@ -300,9 +300,9 @@ public final class RoundTripCheck {
      * Serializes the result as {@link TypedJson} after plain JSON has failed to preserve it. Plain JSON is always tried
      * first, so that earlier releases can still read every result that they could have stored themselves.
      */
-    private Written typedInstead(Object result, JsonbResultCodec json, Reach reach, RuntimeException plainFailure) {
+    private Written fallBackToTyped(Object result, JsonbResultCodec json, Reach reach, RuntimeException plainFailure) {
         try {
-            return typedWithFewestFields(result, json, reach);
+            return writeWithFewestFields(result, json, reach);
         } catch (UnusableValueException mismatch) {
             throw isOvercomeByTypedFormat(plainFailure, result) ? mismatch : plainFailure;
         } catch (RuntimeException alsoFailed) {
@@ -338,7 +338,7 @@ public final class RoundTripCheck {
         return codec instanceof JsonbResultCodec || read == null ? read : Constants.original(read);
     }
 
-    private Comparison compared(Object result, byte[] content) {
+    private Comparison readBackAndCompare(Object result, byte[] content) {
         Comparison comparison = new Comparison(codec instanceof JsonbResultCodec);
         String difference = comparison.difference(result, read(content, type));
         metEntities |= comparison.metEntity();

@@ -45,7 +45,7 @@ final class SetPartners {
         if (unmatched.containsKey(element)) {
             return unmatched.remove(element);
         }
-        Optional<Object> partner = withSameHash(element).or(() -> firstMatching(element));
+        Optional<Object> partner = takeWithSameHash(element).or(() -> findFirstMatch(element));
         if (partner.isPresent()) {
             return unmatched.remove(partner.get());
         }
@@ -54,7 +54,7 @@ final class SetPartners {
                 : unmatched.remove(unmatched.keySet().iterator().next());
     }
 
-    private Optional<Object> firstMatching(@Nullable Object element) {
+    private Optional<Object> findFirstMatch(@Nullable Object element) {
         for (Object other : unmatched.keySet()) {
             if (other != null && Comparison.matches(element, other)) {
                 return Optional.of(other);
@@ -63,7 +63,7 @@ final class SetPartners {
         return Optional.empty();
     }
 
-    private Optional<Object> withSameHash(@Nullable Object element) {
+    private Optional<Object> takeWithSameHash(@Nullable Object element) {
         if (byHash.isEmpty()) {
             for (Object other : unmatched.keySet()) {
                 if (other != null) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * was left out. One thread uses one instance for one result.
  */
 public final class StoredFields {
-    private static final PerClass<Map<Field, Readers>> READERS = new PerClass<>(StoredFields::readers);
+    private static final PerClass<Map<Field, Readers>> READERS = new PerClass<>(StoredFields::findReaders);
 
     private final Reach reach;
     private final Set<String> computedFrom = new LinkedHashSet<>();
@@ -153,7 +153,7 @@ public final class StoredFields {
     }
 
     /** Finds the readers of each field, except transient fields and those that an annotation excludes from JSON. */
-    private static Map<Field, Readers> readers(Class<?> type) {
+    private static Map<Field, Readers> findReaders(Class<?> type) {
         List<Method> others = Accessors.others(type);
         Map<Field, Readers> readers = new LinkedHashMap<>();
         for (Field field : ResultFields.stateOf(type)) {

@@ -77,7 +77,7 @@ final class TypedJson {
 
     String write(Object result, Type declared, int limit) {
         BoundedText out = new BoundedText(limit).add(MARK);
-        at(() -> "it", () -> write(result, DeclaredTypes.resolved(declared, Object.class), out, MAX_DEPTH));
+        writeAt(() -> "it", () -> write(result, DeclaredTypes.resolved(declared, Object.class), out, MAX_DEPTH));
         return out.toString();
     }
 
@@ -93,7 +93,7 @@ final class TypedJson {
 
     private void write(Object value, Type type, Shape shape, BoundedText out, int depth) {
         if (shape instanceof Shape.Choice choice) {
-            String name = choice.nameOf(value).orElseThrow(() -> undeclared(value, type));
+            String name = choice.nameOf(value).orElseThrow(() -> undeclaredTypeError(value, type));
             Type chosen = Objects.requireNonNull(choice.types().get(name));
             write(value, chosen, Shape.ofExactly(chosen), out.add("{\"" + name + "\":"), depth);
             out.add("}");
@@ -105,10 +105,10 @@ final class TypedJson {
             writeAll((Iterable<?>) value, out, each -> write(each, elements.element(), out, depth));
         } else if (shape instanceof Shape.Entries entries) {
             writeAll(((Map<?, ?>) value).entrySet(), out, entry -> {
-                at(() -> "a key of a map", () -> write(entry.getKey(), entries.key(), out.add("["), depth));
+                writeAt(() -> "a key of a map", () -> write(entry.getKey(), entries.key(), out.add("["), depth));
                 // A map's key may be sensitive data, so an error message does not say which entry has failed. It names
                 // only the class of the value.
-                at(() -> "an entry of a map", () -> write(entry.getValue(), entries.value(), out.add(","), depth));
+                writeAt(() -> "an entry of a map", () -> write(entry.getValue(), entries.value(), out.add(","), depth));
                 out.add("]");
             });
         } else if (shape instanceof Shape.Tree tree) {
@@ -116,7 +116,7 @@ final class TypedJson {
             out.add("]");
         } else if (shape instanceof Shape.Fields fields) {
             if (value.getClass() != fields.type()) {
-                throw undeclared(value, type);
+                throw undeclaredTypeError(value, type);
             }
             writeFields(value, type, out, depth);
         } else if (ExactDates.covers(type)) {
@@ -143,7 +143,7 @@ final class TypedJson {
         out.add("{" + constant);
         for (Map.Entry<Field, @Nullable Object> shown : storedFields.of(owner).entrySet()) {
             out.add(separator + '"' + shown.getKey().getName() + "\":");
-            at(
+            writeAt(
                     () -> ResultFields.place(shown.getKey(), owner),
                     () -> write(shown.getValue(), typeOf(shown.getKey(), type), out, depth));
             separator = ",";
@@ -174,7 +174,7 @@ final class TypedJson {
      * Writes a part of the result. If that fails, the name of the part, such as a field, is put in front of the error
      * message. Only the innermost part does that: a message begins with a space until it has got such a name.
      */
-    private static void at(Supplier<String> place, Runnable writing) {
+    private static void writeAt(Supplier<String> place, Runnable writing) {
         try {
             writing.run();
         } catch (UnusableValueException unusable) {
@@ -183,7 +183,7 @@ final class TypedJson {
         }
     }
 
-    private static UnusableValueException undeclared(Object value, Type type) {
+    private static UnusableValueException undeclaredTypeError(Object value, Type type) {
         return new UnusableValueException(
                 " holds a " + value.getClass().getTypeName() + " where it declares " + type.getTypeName()
                         + ", and no class is built that only stored data names: declare that subclass, or a sealed type");
@@ -200,22 +200,23 @@ final class TypedJson {
             return read(json, type, Shape.of(type));
         }
         if (Shape.raw(type).isPrimitive()) {
-            throw changed();
+            throw changedClassError();
         }
         return null;
     }
 
     private Object read(JsonValue json, Type type, Shape shape) {
         if (shape instanceof Shape.Choice choice) {
-            Map.Entry<String, JsonValue> named = only(json.asJsonObject().entrySet());
+            Map.Entry<String, JsonValue> named =
+                    requireSingle(json.asJsonObject().entrySet());
             Type chosen =
-                    Optional.ofNullable(choice.types().get(named.getKey())).orElseThrow(TypedJson::changed);
+                    Optional.ofNullable(choice.types().get(named.getKey())).orElseThrow(TypedJson::changedClassError);
             return read(named.getValue(), chosen, Shape.ofExactly(chosen));
         }
         if (shape instanceof Shape.Maybe maybe) {
             return json.asJsonArray().isEmpty()
                     ? Optional.empty()
-                    : Optional.ofNullable(read(only(json.asJsonArray()), maybe.content()));
+                    : Optional.ofNullable(read(requireSingle(json.asJsonArray()), maybe.content()));
         }
         if (shape instanceof Shape.Array array) {
             return json.asJsonArray().stream()
@@ -241,7 +242,7 @@ final class TypedJson {
             if (!(json instanceof JsonArray wrapped)) {
                 return readFields(json.asJsonObject(), type, tree.type());
             }
-            Object content = read(only(wrapped), Object.class);
+            Object content = read(requireSingle(wrapped), Object.class);
             return tree.type()
                     .cast(tree.library().fromPlain(content, tree.type().getClassLoader()));
         }
@@ -249,7 +250,7 @@ final class TypedJson {
             return readFields(json.asJsonObject(), type, fields.type());
         }
         if (ExactDates.covers(type) && json instanceof JsonObject date) {
-            Map.Entry<String, JsonValue> named = only(date.entrySet());
+            Map.Entry<String, JsonValue> named = requireSingle(date.entrySet());
             return ExactDates.read(named.getKey(), named.getValue().asJsonArray(), Shape.raw(type));
         }
         return type == String.class && json instanceof JsonString text
@@ -271,60 +272,60 @@ final class TypedJson {
             } else if (field.getType().isPrimitive()
                     && Modifier.isFinal(field.getModifiers())
                     && StoredFields.isShown(field, raw)) {
-                throw changed();
+                throw changedClassError();
             }
         }
         JsonValue constant = json.get(CONSTANT);
         if (values.size() + (constant == null ? 0 : 1) != json.size()) {
-            throw changed();
+            throw changedClassError();
         }
         if (constant instanceof JsonString name) {
-            return named(name.getString(), raw, values);
+            return restoreNamed(name.getString(), raw, values);
         }
-        return constant == null ? unnamed(raw, values) : ResultClasses.build(raw, values);
+        return constant == null ? restoreUnnamed(raw, values) : ResultClasses.build(raw, values);
     }
 
     /**
      * Returns the constant with this name, if it still has the stored values. Otherwise the result is a new object with
      * those values, unless only the class itself may create objects: its callers could not recognize a new one.
      */
-    private static Object named(String name, Class<?> raw, Map<Field, @Nullable Object> values) {
+    private static Object restoreNamed(String name, Class<?> raw, Map<Field, @Nullable Object> values) {
         Constants constants = Constants.of(raw);
-        Object constant = constants.named(name).orElseThrow(TypedJson::changed);
+        Object constant = constants.named(name).orElseThrow(TypedJson::changedClassError);
         if (values.entrySet().stream()
                 .allMatch(stored ->
                         new Comparison().isEqual(ResultFields.value(stored.getKey(), constant), stored.getValue()))) {
             return constant;
         }
         if (constants.isClosed()) {
-            throw changed();
+            throw changedClassError();
         }
         return ResultClasses.build(raw, values);
     }
 
     /** Returns the singleton of a class, or else the constant with these values, or else a new object. */
-    private static Object unnamed(Class<?> raw, Map<Field, @Nullable Object> values) {
+    private static Object restoreUnnamed(Class<?> raw, Map<Field, @Nullable Object> values) {
         Constants constants = Constants.of(raw);
         return constants.singleton().orElseGet(() -> {
             if (constants.lacksSingleton()) {
-                throw changed();
+                throw changedClassError();
             }
             Object built = ResultClasses.build(raw, values);
             if (constants.alike(built).size() > 1 && constants.isComparedByIdentity()) {
-                throw changed();
+                throw changedClassError();
             }
             return Constants.original(built);
         });
     }
 
-    private static <T> T only(Collection<T> one) {
+    private static <T> T requireSingle(Collection<T> one) {
         if (one.size() != 1) {
-            throw changed();
+            throw changedClassError();
         }
         return one.iterator().next();
     }
 
-    private static UnusableValueException changed() {
+    private static UnusableValueException changedClassError() {
         return new UnusableValueException(
                 "the stored JSON does not fit the result's type, which has changed since the result was stored");
     }

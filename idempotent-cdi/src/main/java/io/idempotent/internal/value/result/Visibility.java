@@ -137,14 +137,14 @@ enum Visibility implements PropertyVisibilityStrategy {
     static Set<String> ignored(Class<?> type) {
         return DeclaredTypes.hierarchy(type).stream()
                 .flatMap(each -> Arrays.stream(each.getAnnotations()))
-                .flatMap(Visibility::ignoredBy)
+                .flatMap(Visibility::namesIgnoredBy)
                 .collect(Collectors.toSet());
     }
 
-    private static Stream<String> ignoredBy(Annotation annotation) {
+    private static Stream<String> namesIgnoredBy(Annotation annotation) {
         boolean hidesGetters = isNamed(annotation, "JsonIgnoreProperties")
-                && !Boolean.TRUE.equals(attribute(annotation, "allowGetters"));
-        return hidesGetters && attribute(annotation, "value") instanceof String[] names
+                && !Boolean.TRUE.equals(readAttribute(annotation, "allowGetters"));
+        return hidesGetters && readAttribute(annotation, "value") instanceof String[] names
                 ? Arrays.stream(names)
                 : Stream.empty();
     }
@@ -214,9 +214,9 @@ enum Visibility implements PropertyVisibilityStrategy {
 
     private static boolean isHiding(Annotation annotation) {
         return (HIDING.contains(annotation.annotationType().getSimpleName())
-                        && !Boolean.FALSE.equals(attribute(annotation, "value")))
+                        && !Boolean.FALSE.equals(readAttribute(annotation, "value")))
                 || (isNamed(annotation, "JsonProperty")
-                        && "WRITE_ONLY".equals(String.valueOf(attribute(annotation, "access"))));
+                        && "WRITE_ONLY".equals(String.valueOf(readAttribute(annotation, "access"))));
     }
 
     private static boolean isNamed(Annotation annotation, String name) {
@@ -224,7 +224,7 @@ enum Visibility implements PropertyVisibilityStrategy {
     }
 
     /** Returns an attribute's value, or the annotation itself if it has no such attribute. */
-    private static Object attribute(Annotation annotation, String name) {
+    private static Object readAttribute(Annotation annotation, String name) {
         try {
             return annotation.annotationType().getMethod(name).invoke(annotation);
         } catch (ReflectiveOperationException none) {

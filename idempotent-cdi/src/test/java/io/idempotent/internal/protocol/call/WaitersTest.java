@@ -43,7 +43,7 @@ class WaitersTest {
     @Test
     void anotherReply_endsIt() {
         Acquisition first = inProgress();
-        assertThat(waiting.until(warnings, LIMIT, first, () -> asked.get() < 4 ? inProgress() : mismatch()))
+        assertThat(waiting.waitUntil(warnings, LIMIT, first, () -> asked.get() < 4 ? inProgress() : mismatch()))
                 .isEqualTo(Acquisition.Refused.MISMATCH);
         assertThat(pauses).hasSize(4);
     }
@@ -51,7 +51,7 @@ class WaitersTest {
     @Test
     void theLimitEndsIt_andTheLastReplyCounts() {
         Acquisition first = inProgress();
-        Acquisition last = waiting.until(warnings, LIMIT, first, this::inProgress);
+        Acquisition last = waiting.waitUntil(warnings, LIMIT, first, this::inProgress);
 
         assertThat(last).isInstanceOf(Acquisition.InProgress.class);
         assertThat(last).isNotSameAs(first);
@@ -61,7 +61,7 @@ class WaitersTest {
 
     @Test
     void pausesGrow_betweenHalfAndTheWholeOfTheirLength() {
-        waiting.until(warnings, LIMIT, inProgress(), this::inProgress);
+        waiting.waitUntil(warnings, LIMIT, inProgress(), this::inProgress);
 
         long whole = 20;
         for (Duration pause : pauses.subList(0, pauses.size() - 1)) {
@@ -74,7 +74,7 @@ class WaitersTest {
     @Test
     void waiters_doNotAskInStep() {
         for (int i = 0; i < 50; i++) {
-            waiting.until(warnings, Duration.ofMillis(20), inProgress(), this::mismatch);
+            waiting.waitUntil(warnings, Duration.ofMillis(20), inProgress(), this::mismatch);
         }
         assertThat(new HashSet<>(pauses)).hasSizeGreaterThan(10);
     }
@@ -82,8 +82,8 @@ class WaitersTest {
     @Test
     void noPlaceLeft_nobodyWaits() {
         Acquisition first = inProgress();
-        waiting.until(warnings, LIMIT, inProgress(), () -> {
-            assertThat(waiting.until(warnings, LIMIT, first, this::inProgress)).isSameAs(first);
+        waiting.waitUntil(warnings, LIMIT, inProgress(), () -> {
+            assertThat(waiting.waitUntil(warnings, LIMIT, first, this::inProgress)).isSameAs(first);
             assertThat(pauses).hasSize(1);
             return mismatch();
         });
@@ -92,11 +92,11 @@ class WaitersTest {
     @Test
     void noPlaceLeft_warnsOnce_ifTheCallWouldHaveWaited() {
         try (LogBook log = LogBook.open()) {
-            waiting.until(warnings, LIMIT, inProgress(), () -> {
-                waiting.until(warnings, Duration.ZERO, inProgress(), this::inProgress);
+            waiting.waitUntil(warnings, LIMIT, inProgress(), () -> {
+                waiting.waitUntil(warnings, Duration.ZERO, inProgress(), this::inProgress);
                 assertThat(log.warnings()).isEmpty();
-                waiting.until(warnings, LIMIT, inProgress(), this::inProgress);
-                waiting.until(warnings, LIMIT, inProgress(), this::inProgress);
+                waiting.waitUntil(warnings, LIMIT, inProgress(), this::inProgress);
+                waiting.waitUntil(warnings, LIMIT, inProgress(), this::inProgress);
                 return mismatch();
             });
             assertThat(log.warnings())
@@ -109,12 +109,12 @@ class WaitersTest {
     @Test
     void placeIsGivenBack_alsoByAFailure() {
         IllegalStateException failure = new IllegalStateException("the store broke its promise");
-        assertThatThrownBy(() -> waiting.until(warnings, LIMIT, inProgress(), () -> {
+        assertThatThrownBy(() -> waiting.waitUntil(warnings, LIMIT, inProgress(), () -> {
                     throw failure;
                 }))
                 .isSameAs(failure);
         pauses.clear();
-        waiting.until(warnings, LIMIT, inProgress(), this::mismatch);
+        waiting.waitUntil(warnings, LIMIT, inProgress(), this::mismatch);
         assertThat(pauses).hasSize(1);
     }
 
@@ -136,7 +136,7 @@ class WaitersTest {
 
     @Test
     void replyThatIsNotInProgress_isNotWaitedFor() {
-        assertThat(waiting.until(warnings, LIMIT, mismatch(), this::inProgress))
+        assertThat(waiting.waitUntil(warnings, LIMIT, mismatch(), this::inProgress))
                 .isEqualTo(Acquisition.Refused.MISMATCH);
         assertThat(pauses).isEmpty();
     }

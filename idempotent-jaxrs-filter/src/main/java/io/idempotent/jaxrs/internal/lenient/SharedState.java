@@ -113,7 +113,7 @@ final class SharedState {
 
     /** Follows a call through a bean's interface into the bean's class. */
     private void addImplementations(Attempts.Member called) {
-        for (Bean<?> bean : beans(called.owner())) {
+        for (Bean<?> bean : findBeans(called.owner())) {
             implementation(bean)
                     .filter(target -> !target.getName().equals(called.owner()))
                     .ifPresent(target -> add(target, called.name()::equals));
@@ -134,7 +134,7 @@ final class SharedState {
                 .allMatch(each -> !(each instanceof Class<?> declared) || declared.isAssignableFrom(type));
     }
 
-    private List<Bean<?>> beans(String owner) {
+    private List<Bean<?>> findBeans(String owner) {
         return beans.computeIfAbsent(owner, name -> {
             try {
                 Class<?> type = Class.forName(name, false, user.getClassLoader());
@@ -158,7 +158,7 @@ final class SharedState {
         List<String> used = used().toList();
         return state.stream()
                 .filter(name -> !used.contains(name))
-                .flatMap(name -> beans(name).stream())
+                .flatMap(name -> findBeans(name).stream())
                 .filter(bean -> bean.getScope() == RequestScoped.class
                         && implementation(bean).isPresent())
                 .toList();
@@ -181,7 +181,7 @@ final class SharedState {
                     .anyMatch(call ->
                             call.owner().equals(member.owner()) && !call.name().isEmpty());
         }
-        Optional<Field> threadLocal = field(state, user);
+        Optional<Field> threadLocal = findField(state, user);
         if (threadLocal.isEmpty()) {
             return GETTER.matcher(member.name() + member.descriptor()).matches();
         }
@@ -207,7 +207,7 @@ final class SharedState {
         if (member.owner().matches("jakarta\\.(ws|servlet)\\..*") && REQUEST_PROPERTIES.contains(member.name())) {
             return Stream.of("properties");
         }
-        return beans(member.owner()).stream()
+        return findBeans(member.owner()).stream()
                 .filter(SharedState::holdsRequestState)
                 .map(bean -> implementation(bean).map(Class::getName).orElse(member.owner()));
     }
@@ -225,7 +225,7 @@ final class SharedState {
      * state or the field cannot be read.
      */
     static Optional<ThreadLocal<?>> threadLocal(String state, Class<?> user) {
-        Optional<Field> field = field(state, user).filter(Field::trySetAccessible);
+        Optional<Field> field = findField(state, user).filter(Field::trySetAccessible);
         try {
             return field.isPresent() && field.get().get(null) instanceof ThreadLocal<?> found
                     ? Optional.of(found)
@@ -235,7 +235,7 @@ final class SharedState {
         }
     }
 
-    private static Optional<Field> field(String state, Class<?> user) {
+    private static Optional<Field> findField(String state, Class<?> user) {
         int mark = state.indexOf('#');
         try {
             return mark < 0

@@ -29,7 +29,7 @@ final class StateSnapshot {
 
     StateSnapshot(Shaping shaping) {
         this.shaping = shaping;
-        this.before = values(shaping);
+        this.before = readValues(shaping);
     }
 
     /**
@@ -38,10 +38,11 @@ final class StateSnapshot {
      * other thread, the result comes from the analysis of class files alone.
      */
     boolean dependsOnMethod() {
-        return shaping.dependsOnMethod() || (thread.equals(Thread.currentThread()) && !before.equals(values(shaping)));
+        return shaping.dependsOnMethod()
+                || (thread.equals(Thread.currentThread()) && !before.equals(readValues(shaping)));
     }
 
-    private static List<@Nullable Object> values(Shaping shaping) {
+    private static List<@Nullable Object> readValues(Shaping shaping) {
         List<@Nullable Object> values = new ArrayList<>();
         for (ThreadLocal<?> local : shaping.threadLocals()) {
             Object value = local.get();
@@ -51,7 +52,7 @@ final class StateSnapshot {
             }
         }
         for (Bean<?> bean : shaping.beans()) {
-            Object instance = existing(bean);
+            Object instance = findInstance(bean);
             if (instance != null) {
                 addFields(instance, bean.getBeanClass(), values);
             }
@@ -59,7 +60,7 @@ final class StateSnapshot {
         return values;
     }
 
-    private static @Nullable Object existing(Bean<?> bean) {
+    private static @Nullable Object findInstance(Bean<?> bean) {
         try {
             return CDI.current()
                     .getBeanContainer()

@@ -29,12 +29,12 @@ public final class Warnings {
         String subject = place.replaceFirst("#.*", "").replace('$', '.');
         Pattern entry = Pattern.compile("\\s*(\\*|" + Pattern.quote(subject) + ")\\s*:\\s*(IDEMPOTENT-)?"
                 + id.substring(id.indexOf('-') + 1) + "\\s*");
-        if (Arrays.stream(suppressed().replace('$', '.').split(",")).noneMatch(entry.asMatchPredicate())) {
+        if (Arrays.stream(readSuppressions().replace('$', '.').split(",")).noneMatch(entry.asMatchPredicate())) {
             LOG.log(System.Logger.Level.WARNING, id + " " + place + ": " + text, cause);
         }
     }
 
-    private static String suppressed() {
+    private static String readSuppressions() {
         try {
             Config config = ConfigProvider.getConfig();
             // If the setting is the first in its properties file, the file's byte order mark may have become a part of

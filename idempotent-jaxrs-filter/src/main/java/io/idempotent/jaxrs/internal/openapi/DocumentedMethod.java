@@ -45,7 +45,7 @@ public record DocumentedMethod(String verb, String template, KeyType type, Optio
                 .flatMap(found -> Binding.inRequest(method, resourceClass)
                         .map(type -> new DocumentedMethod(
                                 found,
-                                joined(path, first(resource.declarations(), DocumentedMethod::path)),
+                                joinPath(path, first(resource.declarations(), DocumentedMethod::path)),
                                 type,
                                 Binding.keyHeader(method, resourceClass))));
     }
@@ -55,10 +55,10 @@ public record DocumentedMethod(String verb, String template, KeyType type, Optio
      * the documented path may begin with the application's base path.
      */
     public boolean isAt(String documented) {
-        return ("/" + joined(documented, Optional.empty())).endsWith("/" + template);
+        return ("/" + joinPath(documented, Optional.empty())).endsWith("/" + template);
     }
 
-    private static String joined(String path, Optional<String> rest) {
+    private static String joinPath(String path, Optional<String> rest) {
         return Stream.concat(Stream.of(path), rest.stream())
                 .map(DocumentedMethod::plain)
                 .filter(part -> !part.isEmpty())

@@ -30,7 +30,7 @@ final class LazyStream extends OutputStream {
         opened = OutputStream.nullOutputStream();
     }
 
-    private OutputStream stream() {
+    private OutputStream getOrOpenStream() {
         OutputStream known = opened;
         if (known == null) {
             known = open.get();
@@ -41,21 +41,21 @@ final class LazyStream extends OutputStream {
 
     @Override
     public void write(int octet) throws IOException {
-        stream().write(octet);
+        getOrOpenStream().write(octet);
     }
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-        stream().write(bytes, offset, length);
+        getOrOpenStream().write(bytes, offset, length);
     }
 
     @Override
     public void flush() throws IOException {
-        stream().flush();
+        getOrOpenStream().flush();
     }
 
     @Override
     public void close() throws IOException {
-        stream().close();
+        getOrOpenStream().close();
     }
 }

@@ -30,9 +30,9 @@ record QuarkusInternals(Field filter, Field writer, Field done, Method workers) 
     static void check() {
         try {
             FOUND.set(new QuarkusInternals(
-                    field(ResourceResponseFilterHandler.class, "filter", ContainerResponseFilter.class),
-                    field(WriterInterceptorContextImpl.class, "writer", MessageBodyWriter.class),
-                    field(WriterInterceptorContextImpl.class, "done", boolean.class),
+                    openField(ResourceResponseFilterHandler.class, "filter", ContainerResponseFilter.class),
+                    openField(WriterInterceptorContextImpl.class, "writer", MessageBodyWriter.class),
+                    openField(WriterInterceptorContextImpl.class, "done", boolean.class),
                     Class.forName(
                                     "io.quarkus.runtime.ExecutorRecorder",
                                     false,
@@ -50,7 +50,7 @@ record QuarkusInternals(Field filter, Field writer, Field done, Method workers) 
         return Objects.requireNonNull(FOUND.get());
     }
 
-    private static Field field(Class<?> owner, String name, Class<?> type) throws NoSuchFieldException {
+    private static Field openField(Class<?> owner, String name, Class<?> type) throws NoSuchFieldException {
         Field field = owner.getDeclaredField(name);
         if (field.getType() != type || !field.trySetAccessible()) {
             throw new NoSuchFieldException(field.toString());

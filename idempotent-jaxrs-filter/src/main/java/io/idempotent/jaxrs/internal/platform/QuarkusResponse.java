@@ -127,15 +127,15 @@ record QuarkusResponse(ResteasyReactiveRequestContext context, ThreadSetupAction
 
     @Override
     public Runnable saveConnectionHeaders() {
-        List<Map.Entry<String, String>> saved = connectionHeaders();
+        List<Map.Entry<String, String>> saved = copyConnectionHeaders();
         return () -> {
             ServerHttpResponse connection = context.serverResponse();
-            connectionHeaders().forEach(header -> connection.removeResponseHeader(header.getKey()));
+            copyConnectionHeaders().forEach(header -> connection.removeResponseHeader(header.getKey()));
             saved.forEach(header -> connection.addResponseHeader(header.getKey(), header.getValue()));
         };
     }
 
-    private List<Map.Entry<String, String>> connectionHeaders() {
+    private List<Map.Entry<String, String>> copyConnectionHeaders() {
         List<Map.Entry<String, String>> copy = new ArrayList<>();
         context.serverResponse()
                 .getAllResponseHeaders()

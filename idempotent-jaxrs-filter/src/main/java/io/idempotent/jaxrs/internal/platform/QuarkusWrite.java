@@ -77,8 +77,9 @@ final class QuarkusWrite {
             QuarkusWrite write = new QuarkusWrite(response, standard);
             observer.aroundWriteTo(Reflection.proxy(
                     WriterInterceptorContext.class,
-                    (self, method, arguments) ->
-                            others.isEmpty() ? write.alone(method, arguments) : write.labelled(method, arguments)));
+                    (self, method, arguments) -> others.isEmpty()
+                            ? write.invokeAlone(method, arguments)
+                            : write.invokeWithMediaType(method, arguments)));
         }
     }
 
@@ -86,7 +87,7 @@ final class QuarkusWrite {
      * Forwards a method call to Quarkus's interceptor context. If Quarkus has chosen the content type itself, that
      * context returns null from {@code getMediaType}, so this method returns the chosen type instead.
      */
-    private @Nullable Object labelled(Method method, Object[] arguments) {
+    private @Nullable Object invokeWithMediaType(Method method, Object[] arguments) {
         return method.getName().equals("getMediaType") && standard.getMediaType() == null
                 ? mediaType().map(response::label).orElse(null)
                 : Reflection.invoke(method, standard, arguments);
@@ -96,7 +97,7 @@ final class QuarkusWrite {
         return Optional.ofNullable(response.context().getResponseMediaType());
     }
 
-    private @Nullable Object alone(Method method, Object[] arguments) {
+    private @Nullable Object invokeAlone(Method method, Object[] arguments) {
         return switch (method.getName()) {
             case "getOutputStream" -> body;
             case "setOutputStream" -> {
@@ -108,7 +109,7 @@ final class QuarkusWrite {
                 proceed();
                 yield null;
             }
-            default -> labelled(method, arguments);
+            default -> invokeWithMediaType(method, arguments);
         };
     }
 
@@ -120,7 +121,7 @@ final class QuarkusWrite {
 
     private void proceed() {
         QuarkusInternals.get().markDone(standard);
-        if (candidates().stream().noneMatch(this::writes)) {
+        if (collectCandidates().stream().noneMatch(this::writes)) {
             throw new jakarta.ws.rs.InternalServerErrorException(
                     "Could not find MessageBodyWriter for " + standard.getType());
         }
@@ -131,7 +132,7 @@ final class QuarkusWrite {
      * {@code isWriteable} method. The writers that it skipped come first, because they may still accept the entity
      * through Quarkus's own overload of {@code isWriteable}.
      */
-    private List<?> candidates() {
+    private List<?> collectCandidates() {
         MediaType mediaType = mediaType().orElse(null);
         List<MessageBodyWriter<Object>> all =
                 response.writers(standard.getEntity().getClass(), mediaType);
@@ -157,7 +158,7 @@ final class QuarkusWrite {
             return ServerSerialisers.invokeWriter(
                     response.context(),
                     standard.getEntity(),
-                    (MessageBodyWriter<?>) (body == client ? writer : observed(writer)),
+                    (MessageBodyWriter<?>) (body == client ? writer : observeWriter(writer)),
                     response.context().getDeployment().getSerialisers());
         } catch (IOException | RuntimeException failure) {
             // Quarkus has wrapped the writer's exception. Throw the original, because Quarkus wraps whatever the
@@ -168,7 +169,7 @@ final class QuarkusWrite {
         }
     }
 
-    private Object observed(Object writer) {
+    private Object observeWriter(Object writer) {
         boolean isDirect = response.writesDirectly(writer)
                 && !OF_STREAMS.matcher(writer.getClass().getName()).matches();
         Class<?> contract = isDirect ? ServerMessageBodyWriter.class : MessageBodyWriter.class;
@@ -192,7 +193,7 @@ final class QuarkusWrite {
         Object observed =
                 Reflection.proxy(ServerRequestContext.class, (self, method, arguments) -> switch (method.getName()) {
                     case "getOrCreateOutputStream" -> body;
-                    case "serverResponse" -> Reflection.proxy(ServerHttpResponse.class, this::onConnection);
+                    case "serverResponse" -> Reflection.proxy(ServerHttpResponse.class, this::invokeOnConnection);
                     default -> Reflection.invoke(method, response.context(), arguments);
                 });
         try {
@@ -203,15 +204,15 @@ final class QuarkusWrite {
             }
             // The writer was given a proxy of Quarkus's request context, and may have failed by casting the proxy to
             // the real class. Call the writer again with the real context. The library then gets no copy of the body.
-            bypassed();
+            markBypassed();
             Reflection.invoke(write, writer, given);
         }
         if (!client.isUsed()) {
-            bypassed();
+            markBypassed();
         }
     }
 
-    private @Nullable Object onConnection(Object self, Method method, Object[] arguments) throws IOException {
+    private @Nullable Object invokeOnConnection(Object self, Method method, Object[] arguments) throws IOException {
         Optional<byte[]> whole = QuarkusResponse.wholeBody(method, arguments);
         if (whole.isPresent()) {
             client.mute();
@@ -220,14 +221,14 @@ final class QuarkusWrite {
         } else if (HEADER_SETTERS.contains(method.getName()) && arguments[1] instanceof CharSequence value) {
             ownHeaders.add(arguments[0].toString(), value.toString());
         } else if (BYPASSING.contains(method.getName())) {
-            bypassed();
+            markBypassed();
         }
         Object connection = response.context().serverResponse();
         Object result = Reflection.invoke(method, connection, arguments);
         return result == connection ? self : result;
     }
 
-    private void bypassed() {
+    private void markBypassed() {
         standard.setProperty(Quarkus.BYPASSED, true);
     }
 }

@@ -42,7 +42,7 @@ public record RegisteredProviders(List<Class<?>> filters, List<Class<?>> writers
             FeatureContext method, @Nullable Configuration global, List<Annotation> annotations) {
         if (DirectWriters.areUsedBy(method)) {
             return new RegisteredProviders(
-                    declaring(beans().<Class<?>>map(Bean::getBeanClass)
+                    toDeclaringClasses(beans().<Class<?>>map(Bean::getBeanClass)
                             .filter(type -> isFilter(type) && isBound(type, annotations))),
                     writerBeans());
         }
@@ -58,7 +58,7 @@ public record RegisteredProviders(List<Class<?>> filters, List<Class<?>> writers
             ContainerRequestContext request, Configuration method, List<Annotation> annotations) {
         Optional<DirectWriters> quarkus = DirectWriters.of(request);
         if (quarkus.isPresent()) {
-            return new RegisteredProviders(declaring(quarkus.get().filters()), writerBeans());
+            return new RegisteredProviders(toDeclaringClasses(quarkus.get().filters()), writerBeans());
         }
         if (Jersey.owns(request) && get(request, "getConfiguration").orElse(null) instanceof Configuration global) {
             // A @NameBinding annotation on the Application class binds its providers to every resource method.
@@ -133,7 +133,7 @@ public record RegisteredProviders(List<Class<?>> filters, List<Class<?>> writers
      * Replaces each filter class that Quarkus has generated for a {@code @ServerResponseFilter} method with the class
      * that declares the method.
      */
-    private static List<Class<?>> declaring(Stream<Class<?>> filters) {
+    private static List<Class<?>> toDeclaringClasses(Stream<Class<?>> filters) {
         return filters.<Class<?>>map(
                         type -> Reflection.type(type.getName().replaceFirst("\\$GeneratedServer.*", ""), type)
                                 .orElse(type))

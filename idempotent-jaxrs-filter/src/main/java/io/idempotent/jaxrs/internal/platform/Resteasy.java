@@ -39,12 +39,12 @@ public final class Resteasy {
         }
         Set<Bean<?>> beans = CDI.current().getBeanContainer().getBeans(reported);
         List<Class<?>> classes = beans.isEmpty()
-                ? guardedImplementations(reported)
+                ? findIdempotentImplementations(reported)
                 : beans.stream().<Class<?>>map(Bean::getBeanClass).toList();
         return classes.size() == 1 ? classes.get(0) : reported;
     }
 
-    private static List<Class<?>> guardedImplementations(Class<?> contract) {
+    private static List<Class<?>> findIdempotentImplementations(Class<?> contract) {
         Bridge bridge = CDI.current().select(Bridge.class).get();
         return bridge.guardedClasses().stream()
                 .filter(contract::isAssignableFrom)

@@ -61,7 +61,8 @@ public final class ShutdownListener {
                 jersey.loadClass(SERVER + "monitoring.ApplicationEventListener")
             };
             context.register(
-                    Proxy.newProxyInstance(jersey, contracts, withIdentity(listener::onApplication)), contracts);
+                    Proxy.newProxyInstance(jersey, contracts, withIdentity(listener::handleApplicationEvent)),
+                    contracts);
             HelidonShutdownFilter.register(context, listener::rejectsNew);
         } catch (ReflectiveOperationException changed) {
             throw Reflection.unsupported(changed);
@@ -105,9 +106,11 @@ public final class ShutdownListener {
         return Jersey.owns(request) && requestOf(request).isEmpty();
     }
 
-    private @Nullable Object onApplication(Object proxy, Method method, Object[] arguments) {
+    private @Nullable Object handleApplicationEvent(Object proxy, Method method, Object[] arguments) {
         if (method.getName().equals("onRequest")) {
-            return requests().map(known -> listen(known.begin(), arguments[0])).orElse(null);
+            return lookUpRequests()
+                    .map(known -> listen(known.begin(), arguments[0]))
+                    .orElse(null);
         }
         Optional<RunningRequests> known = requests;
         if (method.getName().equals("onShutdown") && known != null) {
@@ -131,10 +134,10 @@ public final class ShutdownListener {
     }
 
     private boolean rejectsNew() {
-        return requests().filter(RunningRequests::rejectsNew).isPresent();
+        return lookUpRequests().filter(RunningRequests::rejectsNew).isPresent();
     }
 
-    private Optional<RunningRequests> requests() {
+    private Optional<RunningRequests> lookUpRequests() {
         Optional<RunningRequests> known = requests;
         if (known == null) {
             known = lookUp();

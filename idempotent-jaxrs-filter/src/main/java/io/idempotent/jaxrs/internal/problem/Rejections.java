@@ -31,13 +31,13 @@ public final class Rejections {
      * @param base the prefix of the problem type's URL
      */
     public static Response of(IdempotencyException rejected, String base) {
-        return rendered(ProblemDocument.rejection(rejected), ProblemDocument.of(rejected, base));
+        return applyRenderer(ProblemDocument.rejection(rejected), ProblemDocument.of(rejected, base));
     }
 
     /** Returns the 400 response to a request whose body is malformed and so cannot be compared. */
     public static Response malformed(String operation, String detail) {
         Response.Status status = Response.Status.BAD_REQUEST;
-        return rendered(
+        return applyRenderer(
                 new Rejection(
                         operation,
                         ProblemDocument.code(status),
@@ -48,13 +48,13 @@ public final class Rejections {
                 ProblemDocument.of(status.getStatusCode(), detail));
     }
 
-    private static Response rendered(Rejection rejection, Response document) {
+    private static Response applyRenderer(Rejection rejection, Response document) {
         Instance<RejectionRenderer> renderer = BeanChoice.of(RejectionRenderer.class);
         if (renderer.isUnsatisfied()) {
             return document;
         }
         if (renderer.isAmbiguous()) {
-            return unchanged(document, "there are several beans of this type; leave one", null);
+            return logRendererFailure(document, "there are several beans of this type; leave one", null);
         }
         try (BorrowedBean<RejectionRenderer> bean =
                 new BorrowedBean<>(CDI.current().getBeanContainer(), RejectionRenderer.class, renderer)) {
@@ -63,14 +63,14 @@ public final class Rejections {
             Response own = builder.build();
             return own.getStatus() >= 400
                     ? own
-                    : unchanged(
+                    : logRendererFailure(
                             document, "it set a status below 400, so the client would not retry; set 4xx or 5xx", null);
         } catch (RuntimeException failure) {
-            return unchanged(document, "it threw an exception; fix the cause", failure);
+            return logRendererFailure(document, "it threw an exception; fix the cause", failure);
         }
     }
 
-    private static Response unchanged(Response document, String why, @Nullable Throwable cause) {
+    private static Response logRendererFailure(Response document, String why, @Nullable Throwable cause) {
         LOG.log(
                 System.Logger.Level.ERROR,
                 Message.RENDERER_FAILED.id() + " RejectionRenderer: the problem document is sent instead, because "

@@ -59,7 +59,7 @@ final class CallGraph {
             }
         }
         if (!open.isEmpty()) {
-            unreadable(start);
+            markUnreadable(start);
         }
     }
 
@@ -71,7 +71,7 @@ final class CallGraph {
         return unknown.stream().noneMatch(member -> member.name().isEmpty());
     }
 
-    private void unreadable(Class<?> type) {
+    private void markUnreadable(Class<?> type) {
         unknown.add(new Attempts.Member(type.getName(), "", ""));
     }
 
@@ -150,7 +150,7 @@ final class CallGraph {
         supertypes(owner).filter(type -> !Runtimes.isOfPlatform(type.getName())).forEach(type -> {
             Map<Attempts.Member, Set<Attempts.Member>> code = files.apply(type);
             if (code.isEmpty() && !type.isInterface()) {
-                unreadable(type);
+                markUnreadable(type);
             }
             code.forEach((method, used) -> {
                 if (methods.test(method) && followed.add(method)) {

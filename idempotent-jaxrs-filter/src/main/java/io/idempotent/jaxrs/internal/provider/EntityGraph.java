@@ -237,7 +237,7 @@ public final class EntityGraph {
         }
         if (value instanceof Map<?, ?> map && isOfJdk(map.getClass())) {
             return map.entrySet().stream()
-                    .mapToInt(entry -> mixed(Objects.hashCode(entry.getKey()), hash(entry.getValue())))
+                    .mapToInt(entry -> mix(Objects.hashCode(entry.getKey()), hash(entry.getValue())))
                     .sum();
         }
         Optional<List<@Nullable Object>> parts = parts(value);
@@ -248,12 +248,10 @@ public final class EntityGraph {
             return isValue ? Arrays.deepHashCode(new Object[] {value}) : System.identityHashCode(value);
         }
         IntStream hashes = parts.get().stream().mapToInt(EntityGraph::hash);
-        return value instanceof Set<?>
-                ? hashes.map(each -> mixed(1, each)).sum()
-                : hashes.reduce(1, EntityGraph::mixed);
+        return value instanceof Set<?> ? hashes.map(each -> mix(1, each)).sum() : hashes.reduce(1, EntityGraph::mix);
     }
 
-    private static int mixed(int first, int second) {
+    private static int mix(int first, int second) {
         return Long.hashCode((first * 1_000_003L + second) * 0x9E3779B97F4A7C15L);
     }
 

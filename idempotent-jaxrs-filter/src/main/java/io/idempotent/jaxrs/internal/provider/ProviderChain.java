@@ -171,7 +171,7 @@ public final class ProviderChain {
     }
 
     private List<ClassifiedProvider> codeOf(Class<?> entityClass) {
-        return byEntity.computeIfAbsent(entityClass, this::ofEntity);
+        return byEntity.computeIfAbsent(entityClass, this::classifyEntity);
     }
 
     private static ClassifiedProvider unreadable(Object entity) {
@@ -203,7 +203,7 @@ public final class ProviderChain {
         return isOpaque;
     }
 
-    private List<ClassifiedProvider> ofEntity(Class<?> type) {
+    private List<ClassifiedProvider> classifyEntity(Class<?> type) {
         if (Runtimes.isOfPlatform(type)) {
             return List.of();
         }

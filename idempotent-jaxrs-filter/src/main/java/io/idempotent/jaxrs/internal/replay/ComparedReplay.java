@@ -109,7 +109,7 @@ final class ComparedReplay implements ResponseHooks {
         if (!response.hasEntity()) {
             requireEqual(Bytes.empty(), rejection::get);
         } else if (direct.isEmpty()) {
-            response.setEntityStream(rebuilt().client());
+            response.setEntityStream(requireRebuilt().client());
             stage = Stage.FILTERED;
         } else if (direct.get().removeIfUnwrapped(buffer)) {
             stage = Stage.UNWRAPPED;
@@ -122,8 +122,9 @@ final class ComparedReplay implements ResponseHooks {
             context.proceed();
             return;
         }
-        OutputStream client =
-                stage == Stage.FILTERED ? context.getOutputStream() : rebuilt().client();
+        OutputStream client = stage == Stage.FILTERED
+                ? context.getOutputStream()
+                : requireRebuilt().client();
         Optional<Runnable> restoreHeaders = direct.map(DirectWriters::saveConnectionHeaders);
         context.setOutputStream(wrapped);
         try {
@@ -176,13 +177,13 @@ final class ComparedReplay implements ResponseHooks {
     /** Returns the bytes to send, in the order of the first response. Throws if they differ from it. */
     private Bytes requireEqual(Bytes body, Supplier<RuntimeException> failure) {
         end();
-        ContainerResponseContext response = rebuilt().response();
+        ContainerResponseContext response = requireRebuilt().response();
         Optional<Bytes> decoded =
                 WireCopy.decoded(body, response.getHeaders(), facts.pipeline().maxBody());
         boolean isEqual = response.getStatus() == sent.status()
                 && isSentBody(body, decoded)
                 && ResponseHeaders.reduceTo(
-                        response.getHeaders(), sent, rebuilt().ownHeaders());
+                        response.getHeaders(), sent, requireRebuilt().ownHeaders());
         if (!isEqual) {
             direct.ifPresent(DirectWriters::allowExceptionMapping);
             throw failure.get();
@@ -212,12 +213,14 @@ final class ComparedReplay implements ResponseHooks {
         if (stage == Stage.DIVERTED) {
             direct.ifPresentOrElse(
                     DirectWriters::resetStream,
-                    () -> rebuilt().response().setEntityStream(rebuilt().client()));
+                    () -> requireRebuilt()
+                            .response()
+                            .setEntityStream(requireRebuilt().client()));
         }
         stage = Stage.OVER;
     }
 
-    private Rebuilt rebuilt() {
+    private Rebuilt requireRebuilt() {
         return Optional.ofNullable(rebuilt).orElseThrow();
     }
 }

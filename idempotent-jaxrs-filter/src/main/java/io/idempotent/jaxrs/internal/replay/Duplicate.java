@@ -81,13 +81,13 @@ final class Duplicate {
             throw IdempotencyException.of(Refusal.NOT_ALLOWED, facts.operation().name());
         }
         if (reply == Reply.GONE || (finding.found() == Found.FOREIGN_RESPONSE && outcome.isMissing())) {
-            throw withheld(finding);
+            throw reportWithheld(finding);
         }
         if (policy.sharesKeys() && (stored.content().isPresent() || outcome.value() != null)) {
             facts.endpoint().sharing().atReplay(facts.request());
         }
         if (reply == Reply.COMPARED_OUTCOME) {
-            return compared(finding);
+            return replayWithComparison(finding);
         }
         if (!(outcome.value() instanceof IdempotencyException)) {
             onResponse.accept(made -> {
@@ -97,7 +97,7 @@ final class Duplicate {
         }
         if (policy.storesResults()) {
             return reply == Reply.STORED_RESPONSE
-                    ? inPlaceOfOutcome(finding.response().orElseThrow())
+                    ? replayInPlaceOfOutcome(finding.response().orElseThrow())
                     : outcome.get();
         }
         Replay replay = replayOf(finding.response(), finding.response().isPresent() ? null : outcome.get());
@@ -117,11 +117,11 @@ final class Duplicate {
      * only one exception per request to a response, and that must remain possible for the rejection. So if the record
      * holds an exception, this method maps it to a response itself instead of rethrowing it.
      */
-    private @Nullable Object compared(Finding finding) {
+    private @Nullable Object replayWithComparison(Finding finding) {
         Optional<ResponseHooks> comparison =
-                Optional.of(new ComparedReplay(finding.sent().orElseThrow(), facts, () -> withheld(finding)));
+                Optional.of(new ComparedReplay(finding.sent().orElseThrow(), facts, () -> reportWithheld(finding)));
         Object value = outcome instanceof StoredOutcome.Thrown thrown && !outcome.isMissing()
-                ? facts.pipeline().mapped(thrown.value()).orElseThrow(() -> withheld(finding))
+                ? facts.pipeline().mapped(thrown.value()).orElseThrow(() -> reportWithheld(finding))
                 : outcome.value();
         onResponse.accept(made -> comparison);
         if (!policy.storesResults()) {
@@ -174,18 +174,18 @@ final class Duplicate {
                     : findIn(bound.draft().orElseThrow(this::gone));
         }
         if (policy.storesResults() && bound.entityDigest().equals(BoundResponse.NULL_RESULT)) {
-            return forAnotherCaller(bound, Optional.empty(), Optional.empty(), true);
+            return findForAnotherCaller(bound, Optional.empty(), Optional.empty(), true);
         }
         if (!outcome.isMissing()) {
             Object value = outcome.value();
             boolean isEqual = value != null
                     && !bound.entityDigest().isEmpty()
                     && facts.renderer().digest(value).equals(Optional.of(bound.entityDigest()));
-            return forAnotherCaller(bound, Optional.empty(), Optional.ofNullable(value), isEqual);
+            return findForAnotherCaller(bound, Optional.empty(), Optional.ofNullable(value), isEqual);
         }
         return bound.draft()
                 .filter(any -> !policy.storesResults())
-                .map(draft -> fromDraft(bound, draft))
+                .map(draft -> findInDraft(bound, draft))
                 .orElseGet(() -> new Finding(Found.NO_OUTCOME, Optional.empty(), bound.sent(), Optional.empty()));
     }
 
@@ -236,9 +236,9 @@ final class Duplicate {
      * response before any filter. The stored body is first deserialized into an object, because a filter recognises the
      * data to hide by the entity's class.
      */
-    private Finding fromDraft(BoundResponse bound, StoredResponse draft) {
+    private Finding findInDraft(BoundResponse bound, StoredResponse draft) {
         if (draft.entity() != StoredResponse.Entity.OBJECT) {
-            return forAnotherCaller(bound, Optional.of(draft), Optional.empty(), true);
+            return findForAnotherCaller(bound, Optional.of(draft), Optional.empty(), true);
         }
         StoredResponse typed = draft.tag().isPresent() ? draft : draft.tagged(bound.entityType());
         Optional<GenericEntity<Object>> entity = facts.renderer().restored(typed);
@@ -247,14 +247,14 @@ final class Duplicate {
                     bound.rebuild() == Rebuild.ALWAYS ? Found.REPEATABLE_OUTCOME : Found.NO_OUTCOME,
                     Optional.of(draft));
         }
-        return forAnotherCaller(
+        return findForAnotherCaller(
                 bound,
                 Optional.of(typed),
                 entity.map(GenericEntity::getEntity),
                 facts.renderer().isWrittenAs(entity.get(), draft));
     }
 
-    private static Finding forAnotherCaller(
+    private static Finding findForAnotherCaller(
             BoundResponse bound, Optional<StoredResponse> draft, Optional<Object> entity, boolean isEntityEqual) {
         boolean needsComparison = switch (bound.rebuild()) {
             case ALWAYS, IF_ENTITY_IS_RESTORED -> false;
@@ -270,9 +270,9 @@ final class Duplicate {
      * The response filters get the result as their entity, because they may cast it to its class. After the filters
      * have run, the stored response is sent in place of whatever they have produced.
      */
-    private @Nullable Object inPlaceOfOutcome(StoredResponse sent) {
+    private @Nullable Object replayInPlaceOfOutcome(StoredResponse sent) {
         if (ResultDraft.isDraft(sent)) {
-            return fromResultDraft(sent.unfinished());
+            return replayResultDraft(sent.unfinished());
         }
         Replay replay = replayOf(Optional.of(sent), null);
         onResponse.accept(made -> {
@@ -287,7 +287,7 @@ final class Duplicate {
      * the commit must do so again. The retry therefore gets the stored result. The draft replaces its body only if the
      * result is now written differently, for example in another order, and no interceptor has replaced or rejected it.
      */
-    private @Nullable Object fromResultDraft(StoredResponse draft) {
+    private @Nullable Object replayResultDraft(StoredResponse draft) {
         Object result = outcome.isMissing() ? null : outcome.get();
         Optional<StoredResponse> again = Optional.ofNullable(result).flatMap(facts.renderer()::rendered);
         if (again.isPresent() && ResultDraft.isReproducedBy(again.get(), draft)) {
@@ -320,7 +320,7 @@ final class Duplicate {
      * Returns the exception that rejects a duplicate with the problem type {@code answer-gone}, because no response can
      * safely be replayed to this caller. Logs the reason as IDEMPOTENT-481, once per method and reason.
      */
-    private IdempotencyException withheld(Finding finding) {
+    private IdempotencyException reportWithheld(Finding finding) {
         new WithheldWarning(facts, finding).log();
         return gone();
     }

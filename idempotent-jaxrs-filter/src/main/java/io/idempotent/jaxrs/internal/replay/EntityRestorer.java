@@ -180,11 +180,11 @@ final class EntityRestorer {
 
     private static Optional<Object> readAs(
             StoredResponse stored, Type type, EntityWriter runtime, Predicate<Object> isWhole) {
-        return ifWhole(() -> byReader(stored, type, runtime), isWhole)
-                .or(() -> ifWhole(() -> byConstructor(stored, (Class<?>) type), isWhole));
+        return readIfWhole(() -> restoreByReader(stored, type, runtime), isWhole)
+                .or(() -> readIfWhole(() -> restoreByConstructor(stored, (Class<?>) type), isWhole));
     }
 
-    private static Optional<Object> ifWhole(Callable<Object> reading, Predicate<Object> isWhole) {
+    private static Optional<Object> readIfWhole(Callable<Object> reading, Predicate<Object> isWhole) {
         try {
             return Optional.of(reading.call()).filter(isWhole);
         } catch (Exception | StackOverflowError | LinkageError unreadable) {
@@ -193,7 +193,7 @@ final class EntityRestorer {
     }
 
     @SuppressWarnings("unchecked") // The cast only adapts the type's own class to the signature of the reader.
-    private static Object byReader(StoredResponse stored, Type type, EntityWriter runtime) throws IOException {
+    private static Object restoreByReader(StoredResponse stored, Type type, EntityWriter runtime) throws IOException {
         Annotation[] annotations = runtime.resource().annotations();
         Class<Object> raw = (Class<Object>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
         return runtime.providers()
@@ -211,7 +211,8 @@ final class EntityRestorer {
      * Deserializes JSON through a constructor that takes all fields of the class. This serves immutable classes that
      * were only designed to be serialized.
      */
-    private static Object byConstructor(StoredResponse stored, Class<?> type) throws ReflectiveOperationException {
+    private static Object restoreByConstructor(StoredResponse stored, Class<?> type)
+            throws ReflectiveOperationException {
         List<Field> fields = EntityGraph.fields(type).toList();
         Constructor<?> constructor =
                 type.getDeclaredConstructor(fields.stream().map(Field::getType).toArray(Class<?>[]::new));
@@ -220,11 +221,11 @@ final class EntityRestorer {
                 Replay.JSON.createReader(new ByteArrayInputStream(stored.body().toArray()))) {
             JsonObject members = reader.readObject();
             return constructor.newInstance(
-                    fields.stream().map(field -> value(members, field)).toArray());
+                    fields.stream().map(field -> readValue(members, field)).toArray());
         }
     }
 
-    private static @Nullable Object value(JsonObject members, Field field) {
+    private static @Nullable Object readValue(JsonObject members, Field field) {
         JsonValue member = members.getOrDefault(field.getName(), JsonValue.NULL);
         return member.equals(JsonValue.NULL)
                 ? null

@@ -30,21 +30,21 @@ final class JsonOrder {
         try (JsonParser parser = Replay.JSON.createParser(new ByteArrayInputStream(body.toArray()))) {
             parser.next();
             JsonValue value = parser.getValue();
-            return parser.hasNext() ? body : Bytes.of(sorted(value).getBytes(StandardCharsets.UTF_8));
+            return parser.hasNext() ? body : Bytes.of(toSortedText(value).getBytes(StandardCharsets.UTF_8));
         } catch (RuntimeException noJson) {
             return body;
         }
     }
 
-    private static String sorted(JsonValue value) {
+    private static String toSortedText(JsonValue value) {
         if (value instanceof JsonObject object) {
             return object.entrySet().stream()
-                    .map(member -> Replay.JSON.createValue(member.getKey()) + ":" + sorted(member.getValue()))
+                    .map(member -> Replay.JSON.createValue(member.getKey()) + ":" + toSortedText(member.getValue()))
                     .sorted()
                     .collect(Collectors.joining(",", "{", "}"));
         }
         return value instanceof JsonArray array
-                ? array.stream().map(JsonOrder::sorted).sorted().collect(Collectors.joining(",", "[", "]"))
+                ? array.stream().map(JsonOrder::toSortedText).sorted().collect(Collectors.joining(",", "[", "]"))
                 : value.toString();
     }
 }

@@ -61,7 +61,7 @@ record Recipient(String principal, String client, String exact) {
             Map<String, List<String>> headers,
             String operation,
             Bridge bridge) {
-        Optional<String> name = name(user, operation, bridge);
+        Optional<String> name = resolveName(user, operation, bridge);
         String principal = principalTag(name.orElse(""));
         if (!name.orElse("").isEmpty()) {
             return new Recipient(principal, principal, principal);
@@ -81,11 +81,11 @@ record Recipient(String principal, String client, String exact) {
      * Returns the caller's name, or "" for an anonymous caller. Returns empty for an authenticated user without a name,
      * who must not be taken for an anonymous caller.
      */
-    private static Optional<String> name(Supplier<Optional<Principal>> lookup, String operation, Bridge bridge) {
+    private static Optional<String> resolveName(Supplier<Optional<Principal>> lookup, String operation, Bridge bridge) {
         Optional<Principal> user = Optional.empty();
         try {
             user = lookup.get();
-            String name = nameOrEmpty(user, operation, bridge);
+            String name = resolveNameOrEmpty(user, operation, bridge);
             boolean isNameless = name.isEmpty() && user.isPresent() && bridge.isNameless(operation, user.get());
             return isNameless ? Optional.empty() : Optional.of(name);
         } catch (RuntimeException anonymous) {
@@ -95,7 +95,7 @@ record Recipient(String principal, String client, String exact) {
         }
     }
 
-    private static String nameOrEmpty(Optional<Principal> user, String operation, Bridge bridge) {
+    private static String resolveNameOrEmpty(Optional<Principal> user, String operation, Bridge bridge) {
         try {
             return bridge.sender(operation, user);
         } catch (IdempotencyException withoutName) {

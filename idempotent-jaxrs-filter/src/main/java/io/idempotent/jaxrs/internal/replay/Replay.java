@@ -88,7 +88,7 @@ final class Replay implements ResponseHooks {
         this.operation = operation.name();
         this.acceptable = acceptable;
         this.stored = stored;
-        this.response = stored.isPresent() ? built(stored.get()) : returned(result, operation.resultType());
+        this.response = stored.isPresent() ? buildResponse(stored.get()) : toResponse(result, operation.resultType());
     }
 
     /** Returns the replayed response, which is sent instead of running the resource method. */
@@ -138,10 +138,10 @@ final class Replay implements ResponseHooks {
         return builder;
     }
 
-    private Response built(StoredResponse recorded) {
+    private Response buildResponse(StoredResponse recorded) {
         Response.ResponseBuilder builder = head(recorded);
         type(recorded).ifPresent(builder::type);
-        Object entity = recorded.entity() == StoredResponse.Entity.NONE ? null : forFilters(recorded);
+        Object entity = recorded.entity() == StoredResponse.Entity.NONE ? null : restoreEntityForFilters(recorded);
         return builder.entity(entity, resource.annotations()).build();
     }
 
@@ -166,7 +166,7 @@ final class Replay implements ResponseHooks {
      * into its original class. The second choice is the body parsed as JSON, and the last is the raw body. A filter
      * that wraps the entity or counts its elements needs more than bytes.
      */
-    private Object forFilters(StoredResponse recorded) {
+    private Object restoreEntityForFilters(StoredResponse recorded) {
         boolean isUnfiltered = !recorded.isFinished() && recorded.entity() == StoredResponse.Entity.OBJECT;
         Optional<GenericEntity<Object>> restored = writing.filter(runtime -> isUnfiltered)
                 .flatMap(runtime -> runtime.restorer().read(recorded, runtime.declared(), runtime.writer()));
@@ -180,7 +180,7 @@ final class Replay implements ResponseHooks {
             throw IdempotencyException.of(Refusal.ANSWER_GONE, operation);
         }
         return recorded.isJson()
-                ? parsed(recorded).filter(this::isWritable).orElseGet(() -> body(recorded))
+                ? parseJson(recorded).filter(this::isWritable).orElseGet(() -> body(recorded))
                 : body(recorded);
     }
 
@@ -207,7 +207,7 @@ final class Replay implements ResponseHooks {
                 : bytes;
     }
 
-    private static Optional<Object> parsed(StoredResponse recorded) {
+    private static Optional<Object> parseJson(StoredResponse recorded) {
         try (JsonReader reader =
                 JSON.createReader(new ByteArrayInputStream(recorded.body().toArray()))) {
             return Optional.ofNullable(plain(reader.readValue()));
@@ -364,14 +364,14 @@ final class Replay implements ResponseHooks {
         return recorded.entity() == StoredResponse.Entity.OBJECT
                 && !isRestored
                 && entity == unfiltered
-                && parsed(recorded).filter(entity::equals).isPresent();
+                && parseJson(recorded).filter(entity::equals).isPresent();
     }
 
     /**
      * Builds the response for a stored method result, as if the resource method had just returned that result. For
      * example, the result may come from a reconciler, which found out later that an interrupted call took effect.
      */
-    private Response returned(@Nullable Object result, Type type) {
+    private Response toResponse(@Nullable Object result, Type type) {
         if (result == null) {
             return Response.noContent().build();
         }
@@ -379,12 +379,12 @@ final class Replay implements ResponseHooks {
             return whole;
         }
         Response.ResponseBuilder builder =
-                Response.ok().entity(new GenericEntity<>(result, boxed(type)), resource.annotations());
+                Response.ok().entity(new GenericEntity<>(result, box(type)), resource.annotations());
         List<MediaType> types = resource.types(acceptable, StoredResponse.Entity.of(result));
         return types.size() == 1 ? builder.build() : builder.type(types.get(0)).build();
     }
 
-    private static Type boxed(Type type) {
+    private static Type box(Type type) {
         return type instanceof Class<?> raw ? MethodType.methodType(raw).wrap().returnType() : type;
     }
 }

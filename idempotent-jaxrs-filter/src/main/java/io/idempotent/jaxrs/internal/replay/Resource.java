@@ -47,14 +47,14 @@ public final class Resource {
         this.method = method;
         this.type = type;
         this.declarations = hierarchy(type)
-                .flatMap(owner -> declared(owner, method).stream())
+                .flatMap(owner -> findDeclaration(owner, method).stream())
                 .toList();
         Set<Class<?>> seen = new HashSet<>();
         this.annotations = Stream.concat(Stream.of(method), declarations())
                 .flatMap(declared -> Arrays.stream(declared.getAnnotations()))
                 .filter(annotation -> seen.add(annotation.annotationType()))
                 .toArray(Annotation[]::new);
-        this.produced = produced();
+        this.produced = readProducedTypes();
         this.isAsynchronous = CompletionStage.class.isAssignableFrom(method.getReturnType())
                 || Quarkus.isUni(method.getReturnType())
                 || declarations()
@@ -70,7 +70,7 @@ public final class Resource {
      */
     public static Resource of(Method named, Class<?> type) {
         Method written = hierarchy(type)
-                .flatMap(owner -> declared(owner, named).stream())
+                .flatMap(owner -> findDeclaration(owner, named).stream())
                 .findFirst()
                 .orElse(named);
         return new Resource(written, type);
@@ -133,7 +133,7 @@ public final class Resource {
      * Finds the declaration of the given method in one class or interface of its hierarchy. That is the method itself,
      * a method that overrides it, or a method that it overrides.
      */
-    private static Optional<Method> declared(Class<?> type, Method method) {
+    private static Optional<Method> findDeclaration(Class<?> type, Method method) {
         return Arrays.stream(type.getDeclaredMethods())
                 .filter(other -> !other.isBridge() && other.getName().equals(method.getName()))
                 .filter(other -> Arrays.equals(other.getParameterTypes(), method.getParameterTypes())
@@ -255,7 +255,7 @@ public final class Resource {
         double bestQuality = 0;
         for (MediaType accepted : acceptable) {
             double quality = quality(accepted);
-            List<MediaType> offered = offeredFor(accepted);
+            List<MediaType> offered = typesOfferedFor(accepted);
             if (offered.isEmpty() || !(quality > 0 && quality >= bestQuality)) {
                 continue;
             }
@@ -269,7 +269,7 @@ public final class Resource {
     }
 
     /** Returns the types that the method can produce for one type that the client accepts. They may have wildcards. */
-    private List<MediaType> offeredFor(MediaType accepted) {
+    private List<MediaType> typesOfferedFor(MediaType accepted) {
         if (produced.isEmpty()) {
             return List.of(accepted);
         }
@@ -320,7 +320,7 @@ public final class Resource {
      * Returns the types of the closest {@code @Produces}: on the method or one that it overrides, else on its class or
      * a supertype.
      */
-    private List<MediaType> produced() {
+    private List<MediaType> readProducedTypes() {
         Stream<AnnotatedElement> places = Stream.concat(declarations(), hierarchy(type));
         Optional<Produces> closest = places.map(place -> place.getAnnotation(Produces.class))
                 .filter(Objects::nonNull)

@@ -84,9 +84,9 @@ final class ResponsePath {
         if (isEmpty(outcome)) {
             return ofNothing();
         }
-        Optional<InspectedEntity> entity = inspected(outcome);
-        List<ClassifiedProvider> writing = writing(outcome, entity);
-        Filtering filtering = filtering(outcome, writing);
+        Optional<InspectedEntity> entity = inspectEntity(outcome);
+        List<ClassifiedProvider> writing = findWritingProviders(outcome, entity);
+        Filtering filtering = classifyFiltering(outcome, writing);
         boolean isBodySeen = isBodySeenByFilter()
                 || writing.stream().anyMatch(code -> outcome instanceof Throwable || mayKnowCaller(code));
         if (!policy.isExact()) {
@@ -144,7 +144,8 @@ final class ResponsePath {
 
     private List<ClassifiedProvider> providers(Object outcome) {
         if (outcome instanceof Throwable) {
-            return Stream.concat(chain.filters(), writing(outcome).stream()).toList();
+            return Stream.concat(chain.filters(), findWritingProviders(outcome).stream())
+                    .toList();
         }
         Object entity = entity(outcome);
         return entity == null ? chain.filters().toList() : chain.providersFor(entity, types(outcome));
@@ -156,7 +157,7 @@ final class ResponsePath {
      * rejection lists them.
      */
     List<String> undeclared(Optional<Object> outcome) {
-        Stream<ClassifiedProvider> ofOutcome = outcome.stream().flatMap(value -> broughtBy(value).stream());
+        Stream<ClassifiedProvider> ofOutcome = outcome.stream().flatMap(value -> providersBroughtBy(value).stream());
         Stream<ClassifiedProvider> ofMethod = outcome.filter(value -> !(value instanceof Throwable))
                 .map(entity -> providers(entity).stream())
                 .orElseGet(chain::filters);
@@ -168,11 +169,13 @@ final class ResponsePath {
     }
 
     /** Returns the providers that write an exception, or the code in an entity's own classes. */
-    private List<ClassifiedProvider> broughtBy(Object outcome) {
-        return outcome instanceof Throwable ? writing(outcome) : chain.codeIn(new InspectedEntity(outcome));
+    private List<ClassifiedProvider> providersBroughtBy(Object outcome) {
+        return outcome instanceof Throwable
+                ? findWritingProviders(outcome)
+                : chain.codeIn(new InspectedEntity(outcome));
     }
 
-    private Filtering filtering(Object outcome, List<ClassifiedProvider> writing) {
+    private Filtering classifyFiltering(Object outcome, List<ClassifiedProvider> writing) {
         boolean hasBody = !(outcome instanceof Throwable)
                 && entity(outcome) != null
                 && !(policy.storesResults()
@@ -209,7 +212,7 @@ final class ResponsePath {
      * provider: one that may hide data from the client only after the resource method has run.
      */
     boolean isOpaqueFor(@Nullable Object outcome) {
-        return outcome != null && !isEmpty(outcome) && chain.isOpaque(writing(outcome));
+        return outcome != null && !isEmpty(outcome) && chain.isOpaque(findWritingProviders(outcome));
     }
 
     /**
@@ -225,7 +228,7 @@ final class ResponsePath {
 
     /** Returns whether a getter, serializer or writer of the entity reads state, such as the caller's roles. */
     boolean isWrittenWithState(Object entity) {
-        return writing(entity).stream().anyMatch(code -> code.has(Trait.READS_STATE));
+        return findWritingProviders(entity).stream().anyMatch(code -> code.has(Trait.READS_STATE));
     }
 
     boolean mayWrapStream() {
@@ -233,7 +236,7 @@ final class ResponsePath {
     }
 
     boolean needsThread(@Nullable Object outcome) {
-        return Stream.concat(chain.all(), outcome == null ? Stream.empty() : writing(outcome).stream())
+        return Stream.concat(chain.all(), outcome == null ? Stream.empty() : findWritingProviders(outcome).stream())
                 .anyMatch(provider -> provider.has(Trait.READS_STATE));
     }
 
@@ -265,16 +268,16 @@ final class ResponsePath {
     }
 
     /** Returns the entity of a result. An exception has none, because only its mapper will create one. */
-    private static Optional<InspectedEntity> inspected(Object outcome) {
+    private static Optional<InspectedEntity> inspectEntity(Object outcome) {
         Object entity = outcome instanceof Throwable ? null : entity(outcome);
         return Optional.ofNullable(entity).map(InspectedEntity::new);
     }
 
-    private List<ClassifiedProvider> writing(Object outcome) {
-        return writing(outcome, inspected(outcome));
+    private List<ClassifiedProvider> findWritingProviders(Object outcome) {
+        return findWritingProviders(outcome, inspectEntity(outcome));
     }
 
-    private List<ClassifiedProvider> writing(Object outcome, Optional<InspectedEntity> entity) {
+    private List<ClassifiedProvider> findWritingProviders(Object outcome, Optional<InspectedEntity> entity) {
         if (outcome instanceof Throwable thrown) {
             return pipeline.mapper(thrown)
                     .map(chain::mapping)

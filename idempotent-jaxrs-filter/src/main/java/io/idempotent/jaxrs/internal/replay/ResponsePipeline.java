@@ -186,7 +186,7 @@ public final class ResponsePipeline {
                     storesResults,
                     allowsResultDraft,
                     chain,
-                    isStrict ? Optional.empty() : Optional.of(analysis(chain)),
+                    isStrict ? Optional.empty() : Optional.of(analyzeMethod(chain)),
                     ReplayAccessCheck.ofApplication(),
                     new SharedResponseCheck(resource, bridge),
                     new CookieCheck(resource, bridge));
@@ -201,7 +201,7 @@ public final class ResponsePipeline {
      * still covers every filter that reads state, because a filter that is not opaque can pass the state on to an
      * opaque provider.
      */
-    private MethodAnalysis analysis(ProviderChain chain) {
+    private MethodAnalysis analyzeMethod(ProviderChain chain) {
         List<Class<?>> writers = chain.writers()
                 .filter(writer -> writer.has(Trait.OPAQUE))
                 .<Class<?>>map(ClassifiedProvider::type)

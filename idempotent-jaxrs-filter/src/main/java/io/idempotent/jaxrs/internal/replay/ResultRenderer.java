@@ -164,7 +164,7 @@ record ResultRenderer(
     /** Returns a stored response with the body to which its deserialized entity is serialized in the current request. */
     Optional<StoredResponse> rewritten(GenericEntity<Object> entity, StoredResponse stored) {
         return stored.type()
-                .flatMap(type -> body(
+                .flatMap(type -> writeBody(
                         Source.of(entity, entity.getType()),
                         MediaType.valueOf(type.text()),
                         new MultivaluedHashMap<>()))
@@ -225,12 +225,13 @@ record ResultRenderer(
      */
     Optional<String> digest(Object result) {
         return source(result)
-                .flatMap(this::bodyInLikeliestType)
+                .flatMap(this::writeBodyInLikeliestType)
                 .map(body -> StoredResponse.digestOf(JsonOrder.sorted(body).toArray()));
     }
 
-    private Optional<Bytes> bodyInLikeliestType(Source source) {
-        return firstWritable(source, typesOf(source)).flatMap(type -> body(source, type, new MultivaluedHashMap<>()));
+    private Optional<Bytes> writeBodyInLikeliestType(Source source) {
+        return firstWritable(source, typesOf(source))
+                .flatMap(type -> writeBody(source, type, new MultivaluedHashMap<>()));
     }
 
     private List<MediaType> typesOf(Source source) {
@@ -285,7 +286,7 @@ record ResultRenderer(
         List<MediaType> candidates = named.map(List::of).orElseGet(() -> types.apply(entity));
         Optional<StoredResponse> rendered = firstWritable(source, candidates).flatMap(type -> {
             MultivaluedMap<String, Object> headers = new MultivaluedHashMap<>();
-            Optional<Bytes> written = body(source, type, headers);
+            Optional<Bytes> written = writeBody(source, type, headers);
             return written.map(
                             body -> head.with(new StoredResponse.Type(type.toString(), named.isEmpty()), entity, body))
                     .map(response -> response.with(ResponseHeaders.texts(headers)));
@@ -326,7 +327,7 @@ record ResultRenderer(
                         .isPresent();
     }
 
-    private Optional<Bytes> body(Source source, MediaType type, MultivaluedMap<String, Object> headers) {
+    private Optional<Bytes> writeBody(Source source, MediaType type, MultivaluedMap<String, Object> headers) {
         Object entity =
                 source.entity() instanceof String text ? text.getBytes(StoredResponse.charset(type)) : source.entity();
         return entity instanceof byte[] bytes

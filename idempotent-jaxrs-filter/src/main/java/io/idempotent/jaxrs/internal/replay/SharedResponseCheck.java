@@ -46,7 +46,7 @@ public final class SharedResponseCheck {
                 .flatMap(place -> Stream.of(place.getAnnotations()))
                 .anyMatch(
                         annotation -> annotation instanceof RolesAllowed || Quarkus.requiresAuthentication(annotation));
-        if (isProtected && resource.returnsSomething() && declared().whenSucceeded() == WhenSucceeded.REPLAY) {
+        if (isProtected && resource.returnsSomething() && findAnnotation().whenSucceeded() == WhenSucceeded.REPLAY) {
             warnIfShared();
         }
     }
@@ -69,12 +69,12 @@ public final class SharedResponseCheck {
         }
     }
 
-    private Idempotent declared() {
+    private Idempotent findAnnotation() {
         return Binding.find(resource.method(), resource.type()).orElseThrow().annotation();
     }
 
     private void warnIfShared() {
-        if (!declared().includePrincipal()
+        if (!findAnnotation().includePrincipal()
                 && CDI.current()
                         .select(ReplayAuthorizer.class, Any.Literal.INSTANCE)
                         .isUnsatisfied()) {

@@ -348,7 +348,7 @@ public record StoredResponse(
                 type.isEmpty() ? Optional.empty() : Optional.of(new Type(type, (marks & TYPE_CHOSEN_BY_RUNTIME) != 0)),
                 (marks & PACKED) == 0 ? HeaderLines.read(in) : HeaderLines.unpacked(HeaderLines.read(in)),
                 entity,
-                body(in),
+                readBody(in),
                 (marks & FINISHED) != 0);
     }
 
@@ -370,14 +370,14 @@ public record StoredResponse(
                 named == 0 ? Optional.empty() : Optional.of(new Type(in.readUTF(), named == TYPE_CHOSEN_BY_RUNTIME));
         List<Header> headers = HeaderLines.read(in);
         Entity entity = Entity.values()[in.readByte()];
-        Bytes body = entity == Entity.NONE ? Bytes.empty() : body(in);
+        Bytes body = entity == Entity.NONE ? Bytes.empty() : readBody(in);
         if (named < 0 || named > TYPE_CHOSEN_BY_RUNTIME || entity == Entity.OBJECT || in.available() > 0) {
             throw new IOException("No response of version 1");
         }
         return new StoredResponse(status, type, headers, entity, body, false);
     }
 
-    private static Bytes body(DataInputStream in) throws IOException {
+    private static Bytes readBody(DataInputStream in) throws IOException {
         if (in.readInt() != in.available()) {
             throw new IOException("No body");
         }

@@ -79,7 +79,7 @@ public final class ComparisonCheck {
         Set<HeaderOrCookie> known = new HashSet<>(rules.fields().keySet());
         known.add(HeaderOrCookie.header(keyHeader));
         BODY_HEADERS.forEach(name -> known.add(HeaderOrCookie.header(name)));
-        injected().filter(known::add).forEach(this::warnOfUndeclared);
+        findInjected().filter(known::add).forEach(this::warnOfUndeclared);
     }
 
     /**
@@ -90,7 +90,7 @@ public final class ComparisonCheck {
         Set<HeaderOrCookie> compared = new HashSet<>(rules.compared());
         compared.add(HeaderOrCookie.header(keyHeader));
         BODY_HEADERS.forEach(name -> compared.add(HeaderOrCookie.header(name)));
-        return injected().anyMatch(field -> field.isHeader() && !compared.contains(field));
+        return findInjected().anyMatch(field -> field.isHeader() && !compared.contains(field));
     }
 
     private void warnOfUndeclared(HeaderOrCookie field) {
@@ -109,27 +109,27 @@ public final class ComparisonCheck {
      * Returns the headers and cookies that are injected into the method or its resource class. The class of every
      * parameter is searched too, because some runtimes accept a parameter bean without {@code @BeanParam}.
      */
-    private Stream<HeaderOrCookie> injected() {
+    private Stream<HeaderOrCookie> findInjected() {
         Set<Class<?>> seen = new HashSet<>();
-        Stream<HeaderOrCookie> ofMethod = resource.declarations().flatMap(method -> inParameters(method, seen));
+        Stream<HeaderOrCookie> ofMethod = resource.declarations().flatMap(method -> findInParameters(method, seen));
         Stream<Class<?>> classes = Stream.concat(
                 Stream.of(resource.type()), Arrays.stream(resource.method().getParameterTypes()));
-        return Stream.concat(ofMethod, classes.flatMap(type -> inClass(type, seen)));
+        return Stream.concat(ofMethod, classes.flatMap(type -> findInClass(type, seen)));
     }
 
-    private static Stream<HeaderOrCookie> inClass(Class<?> start, Set<Class<?>> seen) {
-        return Resource.hierarchy(start).filter(seen::add).flatMap(type -> inMembers(type, seen));
+    private static Stream<HeaderOrCookie> findInClass(Class<?> start, Set<Class<?>> seen) {
+        return Resource.hierarchy(start).filter(seen::add).flatMap(type -> findInMembers(type, seen));
     }
 
-    private static Stream<HeaderOrCookie> inMembers(Class<?> type, Set<Class<?>> seen) {
+    private static Stream<HeaderOrCookie> findInMembers(Class<?> type, Set<Class<?>> seen) {
         try {
             Stream<HeaderOrCookie> ofFields = Arrays.stream(type.getDeclaredFields())
-                    .flatMap(field -> at(field, field.getName(), field.getType(), seen));
+                    .flatMap(field -> findAt(field, field.getName(), field.getType(), seen));
             Stream<HeaderOrCookie> ofSetters = Arrays.stream(type.getDeclaredMethods())
                     .filter(method -> method.getParameterCount() == 1)
-                    .flatMap(setter -> at(setter, property(setter), setter.getParameterTypes()[0], seen));
+                    .flatMap(setter -> findAt(setter, property(setter), setter.getParameterTypes()[0], seen));
             Stream<HeaderOrCookie> ofConstructors = Arrays.stream(type.getDeclaredConstructors())
-                    .flatMap(constructor -> inParameters(constructor, seen));
+                    .flatMap(constructor -> findInParameters(constructor, seen));
             return Stream.of(ofFields, ofSetters, ofConstructors).flatMap(found -> found);
         } catch (LinkageError memberOfAMissingClass) {
             // A field, method or constructor of the inspected class refers to a class that is missing. No runtime can
@@ -143,18 +143,20 @@ public final class ComparisonCheck {
         return Character.toLowerCase(name.charAt(0)) + name.substring(1);
     }
 
-    private static Stream<HeaderOrCookie> inParameters(Executable executable, Set<Class<?>> seen) {
+    private static Stream<HeaderOrCookie> findInParameters(Executable executable, Set<Class<?>> seen) {
         return Arrays.stream(executable.getParameters())
-                .flatMap(parameter -> at(parameter, parameter.getName(), parameter.getType(), seen));
+                .flatMap(parameter -> findAt(parameter, parameter.getName(), parameter.getType(), seen));
     }
 
-    private static Stream<HeaderOrCookie> at(AnnotatedElement place, String name, Class<?> type, Set<Class<?>> seen) {
+    private static Stream<HeaderOrCookie> findAt(
+            AnnotatedElement place, String name, Class<?> type, Set<Class<?>> seen) {
         return place.isAnnotationPresent(BeanParam.class)
-                ? inClass(type, seen)
-                : Arrays.stream(place.getAnnotations()).flatMap(annotation -> injectedBy(annotation, name).stream());
+                ? findInClass(type, seen)
+                : Arrays.stream(place.getAnnotations())
+                        .flatMap(annotation -> findInjectedBy(annotation, name).stream());
     }
 
-    private static Optional<HeaderOrCookie> injectedBy(Annotation annotation, String javaName) {
+    private static Optional<HeaderOrCookie> findInjectedBy(Annotation annotation, String javaName) {
         if (annotation instanceof HeaderParam header) {
             return Optional.of(HeaderOrCookie.header(header.value()));
         }

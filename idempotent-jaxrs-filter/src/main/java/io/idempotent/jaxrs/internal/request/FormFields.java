@@ -36,17 +36,17 @@ final class FormFields {
         for (String field : form.split("&", -1)) {
             if (!field.isEmpty()) {
                 int end = field.indexOf('=');
-                Optional<String> name = decoded(end < 0 ? field : field.substring(0, end), charset);
-                Optional<String> value = decoded(end < 0 ? "" : field.substring(end + 1), charset);
+                Optional<String> name = decode(end < 0 ? field : field.substring(0, end), charset);
+                Optional<String> value = decode(end < 0 ? "" : field.substring(end + 1), charset);
                 if (name.filter(ignored::contains).isPresent()) {
                     continue;
                 }
                 if (name.isEmpty() || value.isEmpty()) {
                     return Optional.empty();
                 }
-                fields.computeIfAbsent(framed(name.get()), added -> new StringBuilder())
+                fields.computeIfAbsent(frame(name.get()), added -> new StringBuilder())
                         .append('=')
-                        .append(framed(value.get()));
+                        .append(frame(value.get()));
             }
         }
         StringBuilder canonical = new StringBuilder();
@@ -60,7 +60,7 @@ final class FormFields {
      */
     static Optional<String> canonicalPath(String path) {
         if (path.isEmpty()) {
-            return Optional.of(framed(path));
+            return Optional.of(frame(path));
         }
         StringBuilder canonical = new StringBuilder();
         StringTokenizer piecesAndSeparators = new StringTokenizer(path, PATH_SEPARATORS, true);
@@ -71,20 +71,20 @@ final class FormFields {
                 continue;
             }
             // In a path, unlike in a form, a plus sign is not a space.
-            Optional<String> text = decoded(piece.replace("+", "%2B"), StandardCharsets.UTF_8);
+            Optional<String> text = decode(piece.replace("+", "%2B"), StandardCharsets.UTF_8);
             if (text.isEmpty()) {
                 return Optional.empty();
             }
-            canonical.append(framed(text.get()));
+            canonical.append(frame(text.get()));
         }
         return Optional.of(canonical.toString());
     }
 
-    private static String framed(String text) {
+    private static String frame(String text) {
         return text.length() + ":" + text;
     }
 
-    private static Optional<String> decoded(String text, Charset charset) {
+    private static Optional<String> decode(String text, Charset charset) {
         try {
             return Optional.of(URLDecoder.decode(text, charset)).filter(known -> known.indexOf(UNKNOWN) < 0);
         } catch (IllegalArgumentException malformed) {

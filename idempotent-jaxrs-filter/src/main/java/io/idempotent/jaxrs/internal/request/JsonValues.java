@@ -55,15 +55,15 @@ final class JsonValues {
     static Optional<String> canonical(String text, Set<String> ignored) {
         JsonValues reader = new JsonValues(text);
         try {
-            reader.value(0, ignored);
-            return reader.next() == 0 ? Optional.of(reader.canonical.toString()) : Optional.empty();
+            reader.readValue(0, ignored);
+            return reader.skipSpaceAndPeek() == 0 ? Optional.of(reader.canonical.toString()) : Optional.empty();
         } catch (NoValueException none) {
             return Optional.empty();
         }
     }
 
     /** Skips whitespace, and returns the next character without consuming it. At the end of the text it returns 0. */
-    private char next() throws NoValueException {
+    private char skipSpaceAndPeek() throws NoValueException {
         char next = peek();
         while (next == ' ' || next == '\t' || next == '\r' || next == '\n') {
             text.get();
@@ -80,7 +80,7 @@ final class JsonValues {
 
     /** Skips whitespace, and then consumes the next character if it is the expected one. */
     private boolean skip(char expected) throws NoValueException {
-        next();
+        skipSpaceAndPeek();
         return take(expected);
     }
 
@@ -95,25 +95,25 @@ final class JsonValues {
         }
     }
 
-    private void value(int depth, Set<String> ignored) throws NoValueException {
+    private void readValue(int depth, Set<String> ignored) throws NoValueException {
         require(depth < DEEPEST);
-        switch (next()) {
-            case '{' -> object(depth, ignored);
-            case '[' -> array(depth, ignored);
-            case '"' -> appendFramed(string());
-            case 't' -> literal("true");
-            case 'f' -> literal("false");
-            case 'n' -> literal("null");
-            default -> number();
+        switch (skipSpaceAndPeek()) {
+            case '{' -> readObject(depth, ignored);
+            case '[' -> readArray(depth, ignored);
+            case '"' -> appendFramed(readString());
+            case 't' -> readLiteral("true");
+            case 'f' -> readLiteral("false");
+            case 'n' -> readLiteral("null");
+            default -> readNumber();
         }
     }
 
-    private void object(int depth, Set<String> ignored) throws NoValueException {
+    private void readObject(int depth, Set<String> ignored) throws NoValueException {
         List<Member> members = new ArrayList<>();
         skip('{');
         if (!skip('}')) {
             do {
-                Member member = member(depth, ignored);
+                Member member = readMember(depth, ignored);
                 if (!ignored.contains(member.name())) {
                     members.add(member);
                 }
@@ -132,13 +132,13 @@ final class JsonValues {
     }
 
     /** Reads a member without leaving it in the canonical form, because its place depends on the other members. */
-    private Member member(int depth, Set<String> ignored) throws NoValueException {
-        require(next() == '"');
-        String name = string();
+    private Member readMember(int depth, Set<String> ignored) throws NoValueException {
+        require(skipSpaceAndPeek() == '"');
+        String name = readString();
         require(skip(':'));
         int start = canonical.length();
         appendFramed(name);
-        value(depth + 1, below(name, ignored));
+        readValue(depth + 1, below(name, ignored));
         Member member = new Member(name, canonical.substring(start));
         canonical.setLength(start);
         return member;
@@ -153,19 +153,19 @@ final class JsonValues {
                         .collect(Collectors.toSet());
     }
 
-    private void array(int depth, Set<String> ignored) throws NoValueException {
+    private void readArray(int depth, Set<String> ignored) throws NoValueException {
         canonical.append('[');
         skip('[');
         if (!skip(']')) {
             do {
-                value(depth + 1, ignored);
+                readValue(depth + 1, ignored);
             } while (skip(','));
             require(skip(']'));
         }
         canonical.append(']');
     }
 
-    private void literal(String name) throws NoValueException {
+    private void readLiteral(String name) throws NoValueException {
         for (int i = 0; i < name.length(); i++) {
             require(get() == name.charAt(i));
         }
@@ -185,22 +185,22 @@ final class JsonValues {
         canonical.append('"').append(content.length()).append(':').append(content);
     }
 
-    private String string() throws NoValueException {
+    private String readString() throws NoValueException {
         get();
-        String beginning = unescapedCharacters();
+        String beginning = readUnescapedCharacters();
         if (take('"')) {
             return beginning;
         }
         StringBuilder content = new StringBuilder(beginning);
         while (!take('"')) {
             require(take('\\'));
-            content.append(escaped()).append(unescapedCharacters());
+            content.append(readEscape()).append(readUnescapedCharacters());
         }
         return content.toString();
     }
 
     /** Reads up to the next quote, backslash or control character. */
-    private String unescapedCharacters() {
+    private String readUnescapedCharacters() {
         char[] all = text.array();
         int start = text.position();
         int end = start;
@@ -215,7 +215,7 @@ final class JsonValues {
         return new String(text.array(), start, text.position() - start);
     }
 
-    private char escaped() throws NoValueException {
+    private char readEscape() throws NoValueException {
         char kind = get();
         if (kind == 'u') {
             char code = 0;
@@ -235,11 +235,11 @@ final class JsonValues {
      * Appends the canonical form of a number: its digits without leading or trailing zeros, and the power of ten of the
      * last digit. For example, {@code 1.50} becomes {@code 15e-1;}.
      */
-    private void number() throws NoValueException {
+    private void readNumber() throws NoValueException {
         String sign = take('-') ? "-" : "";
-        String integer = take('0') ? "0" : digits();
-        String fraction = take('.') ? digits() : "";
-        long exponent = take('e') || take('E') ? exponent() : 0;
+        String integer = take('0') ? "0" : readDigits();
+        String fraction = take('.') ? readDigits() : "";
+        long exponent = take('e') || take('E') ? readExponent() : 0;
 
         String digits = withoutLeadingZeros(integer.concat(fraction));
         if (digits.isEmpty()) {
@@ -255,16 +255,16 @@ final class JsonValues {
         canonical.append('e').append(power).append(';');
     }
 
-    private long exponent() throws NoValueException {
+    private long readExponent() throws NoValueException {
         boolean isNegative = !take('+') && take('-');
-        String digits = withoutLeadingZeros(digits());
+        String digits = withoutLeadingZeros(readDigits());
         require(digits.length() <= LONGEST_EXPONENT);
         long magnitude = digits.isEmpty() ? 0 : Long.parseLong(digits);
         return isNegative ? -magnitude : magnitude;
     }
 
     /** Reads one or more digits. */
-    private String digits() throws NoValueException {
+    private String readDigits() throws NoValueException {
         int start = text.position();
         while (peek() >= '0' && peek() <= '9') {
             text.get();

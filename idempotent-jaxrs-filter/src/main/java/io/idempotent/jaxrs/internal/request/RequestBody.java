@@ -152,13 +152,13 @@ public final class RequestBody {
         Optional<SpooledBody> body = SpooledBody.read(request.getEntityStream(), limit);
         int leftByContainer = containerReads ? Jersey.bytesReadAhead(request) : 0;
         if (servlet.isPresent() && body.isPresent() && body.get().hasAtMost(leftByContainer)) {
-            return Optional.of(body.get().followedBy(rebuiltForm(servlet.get(), request)));
+            return Optional.of(body.get().followedBy(rebuildForm(servlet.get(), request)));
         }
         return body;
     }
 
     /** Rebuilds the bytes of a URL-encoded form from the parameters that the servlet container has parsed. */
-    private static byte[] rebuiltForm(ServletBody servlet, ContainerRequestContext request) {
+    private static byte[] rebuildForm(ServletBody servlet, ContainerRequestContext request) {
         return FormFields.encoded(
                         servlet.parameters(),
                         request.getUriInfo().getQueryParameters(),

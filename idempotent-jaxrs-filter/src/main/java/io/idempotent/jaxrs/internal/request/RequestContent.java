@@ -63,7 +63,7 @@ final class RequestContent {
         this.type =
                 mediaType == null ? "" : (mediaType.getType() + "/" + mediaType.getSubtype()).toLowerCase(Locale.ROOT);
         if (mediaType != null) {
-            mediaType.getParameters().forEach((name, value) -> parameters.put(name, unquoted(value)));
+            mediaType.getParameters().forEach((name, value) -> parameters.put(name, unquote(value)));
         }
         this.encoding = Optional.ofNullable(encoding)
                 .map(value -> value.strip().toLowerCase(Locale.ROOT))
@@ -73,7 +73,7 @@ final class RequestContent {
     }
 
     /** Removes the quotes around a parameter's value, because some runtimes leave them in. */
-    private static String unquoted(String value) {
+    private static String unquote(String value) {
         return OUTER_QUOTES.matcher(value).replaceAll("");
     }
 
@@ -114,16 +114,16 @@ final class RequestContent {
     /** Returns the digest of the body's content, or empty if the body exceeds the size limit after decompression. */
     Optional<byte[]> digest(SpooledBody body) throws IOException {
         if (!encoding.equals("identity")) {
-            try (InputStream decoded = decoded(body.content())) {
+            try (InputStream decoded = decode(body.content())) {
                 return digest(decoded);
             } catch (IOException wrongEncoding) {
-                return bytes(body.content());
+                return digestBytes(body.content());
             }
         }
         return digest(body.content());
     }
 
-    private InputStream decoded(InputStream content) throws IOException {
+    private InputStream decode(InputStream content) throws IOException {
         return switch (encoding) {
             case "gzip", "x-gzip" -> new BoundedGzipStream(content);
             case "deflate" -> new InflaterInputStream(content);
@@ -133,21 +133,21 @@ final class RequestContent {
 
     private Optional<byte[]> digest(InputStream content) throws IOException {
         if (!isJson() && !isForm()) {
-            return bytes(content);
+            return digestBytes(content);
         }
         int longest = ignoredFields.isEmpty() ? LONGEST_TEXT : LONGEST_TEXT_WITH_IGNORED_FIELDS;
         byte[] beginning = content.readNBytes(longest + 1);
-        Optional<String> values = beginning.length > longest ? Optional.empty() : values(beginning);
+        Optional<String> values = beginning.length > longest ? Optional.empty() : parseValues(beginning);
         return values.isPresent() && beginning.length <= limit
                 ? Optional.of(digest(values.get()))
-                : bytes(new SequenceInputStream(new ByteArrayInputStream(beginning), content));
+                : digestBytes(new SequenceInputStream(new ByteArrayInputStream(beginning), content));
     }
 
     /**
      * Returns the canonical string of a JSON or form body, or empty if the bytes are not valid for their media type and
      * charset.
      */
-    private Optional<String> values(byte[] content) {
+    private Optional<String> parseValues(byte[] content) {
         try {
             String text =
                     charset().newDecoder().decode(ByteBuffer.wrap(content)).toString();
@@ -172,7 +172,7 @@ final class RequestContent {
         return digest.digest();
     }
 
-    private Optional<byte[]> bytes(InputStream content) throws IOException {
+    private Optional<byte[]> digestBytes(InputStream content) throws IOException {
         MultipartDigest parts = new MultipartDigest(
                 type.startsWith("multipart/") ? parameters.getOrDefault(BOUNDARY, "") : "", ignoredFields);
         byte[] piece = new byte[8 * 1024];

@@ -84,9 +84,9 @@ public class RequestReader {
                 ? Optional.of(tokens.orElseThrow().verify(key, sender, operation.name()))
                 : Optional.empty();
         try {
-            SpooledBody body = body(request, resource, operation);
+            SpooledBody body = readBody(request, resource, operation);
             long limit = bridge.orElseThrow().settings().maxRequestBody();
-            RequestFingerprint fingerprint = fingerprint(
+            RequestFingerprint fingerprint = computeFingerprint(
                     request, operation, new RequestContent(request, limit, rules.ignoredBodyFields()), body);
             return Optional.of(new BufferedRequest(
                     new KeyedRequest(
@@ -117,7 +117,7 @@ public class RequestReader {
         }
     }
 
-    private SpooledBody body(ContainerRequestContext request, Resource resource, KeyedOperation operation)
+    private SpooledBody readBody(ContainerRequestContext request, Resource resource, KeyedOperation operation)
             throws IOException {
         long limit = bridge.orElseThrow().settings().maxRequestBody();
         if (length(request) > limit) {
@@ -139,7 +139,7 @@ public class RequestReader {
         }
     }
 
-    private static RequestFingerprint fingerprint(
+    private static RequestFingerprint computeFingerprint(
             ContainerRequestContext request, KeyedOperation operation, RequestContent content, SpooledBody body)
             throws IOException {
         boolean isRead = false;

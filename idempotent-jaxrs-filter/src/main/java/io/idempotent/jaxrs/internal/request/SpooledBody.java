@@ -62,18 +62,18 @@ public final class SpooledBody implements AutoCloseable {
      * @throws IOException if the temporary file cannot be written
      */
     public static Optional<SpooledBody> read(InputStream body, long limit) throws IOException {
-        byte[] beginning = next(body, (int) Math.min(IN_MEMORY, limit) + 1);
+        byte[] beginning = readNext(body, (int) Math.min(IN_MEMORY, limit) + 1);
         if (beginning.length > limit) {
             return Optional.empty();
         }
-        return beginning.length <= IN_MEMORY ? Optional.of(of(beginning)) : onDisk(beginning, body, limit);
+        return beginning.length <= IN_MEMORY ? Optional.of(of(beginning)) : spoolToDisk(beginning, body, limit);
     }
 
     private static SpooledBody of(byte[] content) {
         return new SpooledBody(content, Optional.empty(), false);
     }
 
-    private static byte[] next(InputStream body, int length) throws IncompleteException {
+    private static byte[] readNext(InputStream body, int length) throws IncompleteException {
         try {
             return body.readNBytes(length);
         } catch (IOException brokenOff) {
@@ -81,8 +81,9 @@ public final class SpooledBody implements AutoCloseable {
         }
     }
 
-    private static Optional<SpooledBody> onDisk(byte[] beginning, InputStream body, long limit) throws IOException {
-        FileChannel file = temporaryFile();
+    private static Optional<SpooledBody> spoolToDisk(byte[] beginning, InputStream body, long limit)
+            throws IOException {
+        FileChannel file = createTemporaryFile();
         boolean isWhole = false;
         try {
             isWhole = copy(beginning, body, file, limit);
@@ -100,7 +101,7 @@ public final class SpooledBody implements AutoCloseable {
      */
     static boolean copy(byte[] beginning, InputStream body, WritableByteChannel file, long limit) throws IOException {
         long left = limit;
-        for (byte[] piece = beginning; piece.length > 0; piece = next(body, PIECE)) {
+        for (byte[] piece = beginning; piece.length > 0; piece = readNext(body, PIECE)) {
             left -= piece.length;
             if (left < 0) {
                 return false;
@@ -118,7 +119,7 @@ public final class SpooledBody implements AutoCloseable {
      * Creates a temporary file that only its owner can read. The file is unlinked as soon as the operating system
      * allows, so that a crash does not leave it behind.
      */
-    private static FileChannel temporaryFile() throws IOException {
+    private static FileChannel createTemporaryFile() throws IOException {
         return opened(Files.createTempFile("idempotent-", ".body"));
     }
 

@@ -73,7 +73,7 @@ public final class TokenFormat {
          * comparison takes constant time, so its duration reveals nothing about the signature.
          */
         public boolean isSignedBy(byte[] secret, Audience audience) {
-            return MessageDigest.isEqual(mac, mac(secret, signed, claims.isForOneOperation(), audience));
+            return MessageDigest.isEqual(mac, computeMac(secret, signed, claims.isForOneOperation(), audience));
         }
     }
 
@@ -86,7 +86,7 @@ public final class TokenFormat {
                 .put((byte) (claims.isForOneOperation() ? 1 : 0))
                 .putLong(claims.expiry())
                 .put(Base64.getUrlDecoder().decode(claims.nonce()));
-        byte[] mac = mac(secret, signed.array(), claims.isForOneOperation(), audience);
+        byte[] mac = computeMac(secret, signed.array(), claims.isForOneOperation(), audience);
         ByteBuffer whole =
                 ByteBuffer.allocate(signed.capacity() + MAC).put(signed.array()).put(mac);
         return encoded(whole.array());
@@ -129,16 +129,16 @@ public final class TokenFormat {
                 new ParsedToken(claims, Arrays.copyOf(whole, border), Arrays.copyOfRange(whole, border, whole.length)));
     }
 
-    private static byte[] mac(byte[] secret, byte[] signed, boolean withOperation, Audience audience) {
+    private static byte[] computeMac(byte[] secret, byte[] signed, boolean withOperation, Audience audience) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(secret, "HmacSHA256"));
-            frame(mac, signed);
+            writeFrame(mac, signed);
             mac.update((byte) (audience.tenant().isPresent() ? 1 : 0));
-            frame(mac, audience.tenant().orElse(""));
-            frame(mac, audience.principal());
+            writeFrame(mac, audience.tenant().orElse(""));
+            writeFrame(mac, audience.principal());
             if (withOperation) {
-                frame(mac, audience.operation());
+                writeFrame(mac, audience.operation());
             }
             return mac.doFinal();
         } catch (GeneralSecurityException e) {
@@ -146,11 +146,11 @@ public final class TokenFormat {
         }
     }
 
-    private static void frame(Mac mac, String text) {
-        frame(mac, text.getBytes(StandardCharsets.UTF_8));
+    private static void writeFrame(Mac mac, String text) {
+        writeFrame(mac, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static void frame(Mac mac, byte[] content) {
+    private static void writeFrame(Mac mac, byte[] content) {
         mac.update(ByteBuffer.allocate(Integer.BYTES).putInt(content.length).flip());
         mac.update(content);
     }

@@ -94,7 +94,7 @@ public class Tokens {
         });
         byte[] nonce = new byte[TokenFormat.NONCE];
         random.nextBytes(nonce);
-        Map.Entry<String, Bytes> key = keys().entrySet().iterator().next();
+        Map.Entry<String, Bytes> key = loadKeys().entrySet().iterator().next();
         TokenFormat.Claims claims = new TokenFormat.Claims(
                 key.getKey(),
                 operation.isPresent(),
@@ -112,7 +112,7 @@ public class Tokens {
                 TokenFormat.read(token).orElseThrow(() -> IdempotencyException.of(Refusal.TOKEN_INVALID, operation));
         TokenFormat.Audience audience = audience(caller, operation);
         String id = read.claims().keyId();
-        if (!keys().containsKey(id)) {
+        if (!loadKeys().containsKey(id)) {
             warnOfUnknownKey(read.claims(), operation);
             throw IdempotencyException.of(Refusal.TOKEN_EXPIRED, operation);
         }
@@ -141,7 +141,7 @@ public class Tokens {
     }
 
     private boolean isSigned(TokenFormat.ParsedToken token, TokenFormat.Audience audience) {
-        return Optional.ofNullable(keys().get(token.claims().keyId()))
+        return Optional.ofNullable(loadKeys().get(token.claims().keyId()))
                 .filter(secret -> token.isSignedBy(secret.toArray(), audience))
                 .isPresent();
     }
@@ -154,7 +154,7 @@ public class Tokens {
         return sources().tenants().flatMap(TenantResolver::tenant);
     }
 
-    private Map<String, Bytes> keys() {
+    private Map<String, Bytes> loadKeys() {
         Map<String, Bytes> configured = sources().settings().tokenKeys();
         if (!configured.isEmpty()) {
             return configured;

@@ -39,7 +39,7 @@ public final class DeferredStore implements LayeredStore {
         return store.get();
     }
 
-    private Acquisition orUnavailable(Function<IdempotencyStore, Acquisition> step) {
+    private Acquisition openAndAcquire(Function<IdempotencyStore, Acquisition> step) {
         IdempotencyStore open;
         try {
             open = store.get();
@@ -51,17 +51,17 @@ public final class DeferredStore implements LayeredStore {
 
     @Override
     public Acquisition acquire(Reservation reservation) {
-        return orUnavailable(open -> open.acquire(reservation));
+        return openAndAcquire(open -> open.acquire(reservation));
     }
 
     @Override
     public Acquisition inspect(Digest digest, Predicate<Fingerprint> matches) {
-        return orUnavailable(open -> open.inspect(digest, matches));
+        return openAndAcquire(open -> open.inspect(digest, matches));
     }
 
     @Override
     public Acquisition claim(Reservation reservation, Completion presumed) {
-        return orUnavailable(open -> open.claim(reservation, presumed));
+        return openAndAcquire(open -> open.claim(reservation, presumed));
     }
 
     @Override

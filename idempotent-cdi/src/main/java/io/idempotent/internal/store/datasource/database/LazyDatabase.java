@@ -99,7 +99,7 @@ public abstract class LazyDatabase {
         lock(lockTimeout);
         try {
             OpenDatabase meanwhile = opened;
-            return meanwhile != null ? meanwhile : attempt(calledAt);
+            return meanwhile != null ? meanwhile : tryToOpen(calledAt);
         } finally {
             lock.unlock();
         }
@@ -121,7 +121,7 @@ public abstract class LazyDatabase {
      * the backoff time has not passed yet, or the failed try began while this caller was waiting for the lock. Callers
      * that queue for the lock thus share one failure, instead of each trying again in turn.
      */
-    private OpenDatabase attempt(long calledAt) throws Exception {
+    private OpenDatabase tryToOpen(long calledAt) throws Exception {
         long now = ticker.getAsLong();
         Failure last = lastFailure;
         if (last != null && (last.beganAt() - calledAt > 0 || now - last.endedAt() < backoff.toNanos())) {

@@ -53,7 +53,7 @@ final class DefaultTenant {
     void learn(String ofThisThread) {
         Optional<String> own = Optional.of(ofThisThread);
         if (knowledge instanceof Undecided earlier && !earlier.seen().equals(own)) {
-            Optional<String> other = ofNewThread();
+            Optional<String> other = resolveOnNewThread();
             if (earlier.seen().isPresent()) {
                 knowledge = new Decided(other.filter(earlier.seen().get()::equals));
             } else {
@@ -62,7 +62,7 @@ final class DefaultTenant {
         }
     }
 
-    private Optional<String> ofNewThread() {
+    private Optional<String> resolveOnNewThread() {
         FutureTask<Optional<String>> lookup = new FutureTask<>(resolver);
         threads.newThread(lookup).start();
         try {

@@ -114,7 +114,7 @@ public final class TenantOverview implements StoreStatus {
      * @throws IdempotencyException if there are tenants, and no database responds
      */
     <T> List<T> fromAll(Query<List<T>> query) {
-        List<TenantDatabase> databases = listed().stream()
+        List<TenantDatabase> databases = listDatabases().stream()
                 .filter(database -> database.health() != Health.DOWN)
                 .sorted(TENANTS_FIRST)
                 .toList();
@@ -127,7 +127,7 @@ public final class TenantOverview implements StoreStatus {
             });
             long deadline = ticker.getAsLong() + FanOut.TIMEOUT.toNanos();
             for (Map.Entry<TenantDatabase, Future<List<T>>> one : begun.entrySet()) {
-                all.addAll(rows(one.getKey(), one.getValue(), Duration.ofNanos(deadline - ticker.getAsLong())));
+                all.addAll(awaitRows(one.getKey(), one.getValue(), Duration.ofNanos(deadline - ticker.getAsLong())));
             }
         } catch (InterruptedException interrupted) {
             throw unavailable(interrupted);
@@ -138,7 +138,7 @@ public final class TenantOverview implements StoreStatus {
         return all;
     }
 
-    private static <T> List<T> rows(TenantDatabase database, Future<List<T>> query, Duration timeout)
+    private static <T> List<T> awaitRows(TenantDatabase database, Future<List<T>> query, Duration timeout)
             throws InterruptedException {
         try {
             return FanOut.result(query, timeout);
@@ -150,7 +150,7 @@ public final class TenantOverview implements StoreStatus {
         }
     }
 
-    private List<TenantDatabase> listed() {
+    private List<TenantDatabase> listDatabases() {
         try {
             return fanOut.call(tenants::addListed, FanOut.TIMEOUT);
         } catch (TimeoutException hangs) {
@@ -167,7 +167,7 @@ public final class TenantOverview implements StoreStatus {
      */
     <T> Optional<T> inOne(Optional<String> tenant, Query<Optional<T>> step) {
         Optional<TenantDatabase> found = tenants.known(tenant)
-                .or(() -> listed().stream()
+                .or(() -> listDatabases().stream()
                         .filter(database -> database.tenant().equals(tenant))
                         .findFirst());
         if (found.isEmpty()) {
@@ -177,7 +177,7 @@ public final class TenantOverview implements StoreStatus {
             return Optional.empty();
         }
         try {
-            OpenDatabase database = opened(found.get());
+            OpenDatabase database = openDatabase(found.get());
             return fanOut.call(() -> step.in(tenant, database), STEP_TIMEOUT);
         } catch (RuntimeException ofTheStep) {
             throw ofTheStep;
@@ -186,7 +186,7 @@ public final class TenantOverview implements StoreStatus {
         }
     }
 
-    private OpenDatabase opened(TenantDatabase database) {
+    private OpenDatabase openDatabase(TenantDatabase database) {
         try {
             return fanOut.call(database::open, STEP_TIMEOUT);
         } catch (Exception failure) {

@@ -54,7 +54,7 @@ public final class Tenants implements AutoCloseable {
 
     /** Returns a tenant's store. This does not open the database yet, so it is safe on an event-loop thread. */
     public IdempotencyStore store(Optional<String> tenant) {
-        return called(tenant).store();
+        return recordCall(tenant).store();
     }
 
     /**
@@ -63,14 +63,14 @@ public final class Tenants implements AutoCloseable {
      * @throws io.idempotent.StoreUnavailableException if the database cannot be opened
      */
     public OpenDatabase current() {
-        return called(context.current()).openOrReject();
+        return recordCall(context.current()).openOrReject();
     }
 
     /**
      * Returns a tenant's database, and notes that a call has used it. A tenant that is not known yet is added at once,
      * so that the call does not have to wait for the next refresh of the application's tenant list.
      */
-    private TenantDatabase called(Optional<String> tenant) {
+    private TenantDatabase recordCall(Optional<String> tenant) {
         TenantDatabase database = known.computeIfAbsent(tenant, this::create);
         database.recordCall();
         return database;
@@ -105,7 +105,7 @@ public final class Tenants implements AutoCloseable {
      * thread without a tenant.
      */
     List<TenantDatabase> addListed() {
-        listed();
+        listTenants();
         return known();
     }
 
@@ -122,16 +122,16 @@ public final class Tenants implements AutoCloseable {
         List<TenantDatabase> before = known();
         Set<TenantDatabase> called =
                 Set.copyOf(before.stream().filter(TenantDatabase::takeCalls).toList());
-        listed().ifPresent(listed -> {
+        listTenants().ifPresent(listed -> {
             unlisted.removeIf(database -> listed.contains(database.tenant()));
             before.stream()
                     .filter(database -> !listed.contains(database.tenant()))
-                    .forEach(database -> notListed(database, called.contains(database)));
+                    .forEach(database -> handleUnlisted(database, called.contains(database)));
         });
         return known();
     }
 
-    private void notListed(TenantDatabase database, boolean wasCalled) {
+    private void handleUnlisted(TenantDatabase database, boolean wasCalled) {
         if (database.tenant().isEmpty()) {
             if (!wasCalled && database.failedToOpen()) {
                 known.remove(database.tenant(), database);
@@ -150,7 +150,7 @@ public final class Tenants implements AutoCloseable {
         }
     }
 
-    private Optional<Set<Optional<String>>> listed() {
+    private Optional<Set<Optional<String>>> listTenants() {
         if (!mayList.getAsBoolean()) {
             return Optional.empty();
         }

@@ -103,32 +103,32 @@ public final class Purge {
 
         @Override
         public int nextBatch() throws Exception {
-            return database.inBackground(this::untilAFullPage);
+            return database.inBackground(this::purgeUntilFullPage);
         }
 
-        private int untilAFullPage() throws Exception {
+        private int purgeUntilFullPage() throws Exception {
             int removed = 0;
             while (!states.isEmpty()) {
-                page = expired(states.getFirst(), page);
-                removed += skippingLocked(jobs.purgeable(page.rows()), Purge::remove);
+                page = findExpired(states.getFirst(), page);
+                removed += deleteUnlocked(jobs.purgeable(page.rows()), Purge::remove);
                 if (page.rows().size() == batch) {
                     return removed;
                 }
                 states.removeFirst();
                 page = KeysetPage.start();
             }
-            int leases = skippingLocked(orphanedLeases(), Purge::removeLeases);
+            int leases = deleteUnlocked(findOrphanedLeases(), Purge::removeLeases);
             isOver = leases < batch;
             return removed + leases;
         }
     }
 
-    private List<Long> orphanedLeases() throws Exception {
+    private List<Long> findOrphanedLeases() throws Exception {
         return database.inNewTransaction(session ->
                 session.find(AdminStatement.ORPHANED_LEASES, row -> row.getLong(1), Parameters.of("limit", batch)));
     }
 
-    private KeysetPage<Long> expired(String state, KeysetPage<Long> after) throws Exception {
+    private KeysetPage<Long> findExpired(String state, KeysetPage<Long> after) throws Exception {
         return database.inNewTransaction(session -> after.next(
                 session,
                 AdminStatement.EXPIRED,
@@ -149,7 +149,7 @@ public final class Purge {
      * database can skip a locked row. On a database that cannot, a row that stays locked until the lock timeout is left
      * for the next purge.
      */
-    private int skippingLocked(List<Long> rows, Removal removal) throws Exception {
+    private int deleteUnlocked(List<Long> rows, Removal removal) throws Exception {
         if (rows.isEmpty()) {
             return 0;
         }

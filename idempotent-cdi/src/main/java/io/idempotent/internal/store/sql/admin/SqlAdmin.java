@@ -72,18 +72,18 @@ public record SqlAdmin(SqlDatabase database) {
      */
     public Digest identity() {
         try {
-            if (storedId().isEmpty()) {
+            if (readStoredId().isEmpty()) {
                 SqlDocumentNumbers.seed(
                         database, digest(), Optional.empty(), "(id of this database) " + UUID.randomUUID());
             }
-            return digest(storedId().orElseThrow(), database.read(database.dialect()::serverName));
+            return digest(readStoredId().orElseThrow(), database.read(database.dialect()::serverName));
         } catch (Exception failure) {
             throw new IllegalStateException(
                     "The database gave no identity, which names in Redis need", RedactedSqlError.redact(failure));
         }
     }
 
-    private Optional<String> storedId() throws Exception {
+    private Optional<String> readStoredId() throws Exception {
         return database.inNewTransaction(session ->
                 session.first(AdminStatement.SERIES_NAME, row -> row.getString(1), Parameters.of("digest", digest())));
     }

@@ -68,25 +68,27 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
         }
         Optional<String> tenantId = tenant.get();
         Digest digest = DigestEncoder.digest(tenantId, Optional.empty(), DOMAIN, List.of(CanonicalValue.text(series)));
-        OptionalLong number = nextCached(digest);
+        OptionalLong number = takeCached(digest);
         if (number.isPresent()) {
             return number.getAsLong();
         }
         long last = allocateBlock(digest, tenantId, series);
-        return firstOf(digest, last - block + 1, last);
+        return takeFirstAndCacheRest(digest, last - block + 1, last);
     }
 
     /** Removes and returns the smallest cached document number of a series. Returns empty if none is cached. */
-    private synchronized OptionalLong nextCached(Digest series) {
+    private synchronized OptionalLong takeCached(Digest series) {
         Map.Entry<Long, Long> left = blocksOf(series).pollFirstEntry();
-        return left == null ? OptionalLong.empty() : OptionalLong.of(firstOf(series, left.getKey(), left.getValue()));
+        return left == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(takeFirstAndCacheRest(series, left.getKey(), left.getValue()));
     }
 
     /**
      * Returns the first number of a fetched range of document numbers, and caches the rest of the range for later
      * calls.
      */
-    private synchronized long firstOf(Digest series, long first, long last) {
+    private synchronized long takeFirstAndCacheRest(Digest series, long first, long last) {
         if (first < last) {
             blocksOf(series).put(first + 1, last);
         }
@@ -103,24 +105,24 @@ public final class SqlDocumentNumbers implements DocumentNumbers {
      */
     private long allocateBlock(Digest digest, Optional<String> tenantId, String series) {
         try {
-            return last(digest, tenantId, series);
+            return reserveBlock(digest, tenantId, series);
         } catch (Exception failure) {
             throw new DocumentNumbersUnavailableException(database.reported(failure));
         }
     }
 
-    private long last(Digest digest, Optional<String> tenantId, String series) throws Exception {
+    private long reserveBlock(Digest digest, Optional<String> tenantId, String series) throws Exception {
         LostCommits commits = new LostCommits(database);
-        OptionalLong last = commits.inConfirmedTransaction(session -> advanced(session, digest));
+        OptionalLong last = commits.inConfirmedTransaction(session -> advanceSeries(session, digest));
         if (last.isPresent()) {
             return last.getAsLong();
         }
         seed(database, digest, tenantId, series);
-        return commits.inConfirmedTransaction(session -> advanced(session, digest))
+        return commits.inConfirmedTransaction(session -> advanceSeries(session, digest))
                 .orElseThrow();
     }
 
-    private OptionalLong advanced(Session session, Digest digest) throws SQLException {
+    private OptionalLong advanceSeries(Session session, Digest digest) throws SQLException {
         Parameters series = Parameters.of("digest", digest);
         if (session.update(AdminStatement.ADVANCE_SERIES, series.and("count", block)) == 0) {
             return OptionalLong.empty();

@@ -96,10 +96,10 @@ final class SqlInDoubtRecords implements InDoubtRecords {
     public void endExpired(int batch, Consumer<InDoubtRecord> ended) throws Exception {
         List<Exception> failures = new ArrayList<>();
         database.inBackground(() -> {
-            KeysetPage<Optional<InDoubtRecord>> page = expired(KeysetPage.start(), batch);
+            KeysetPage<Optional<InDoubtRecord>> page = readExpiredPage(KeysetPage.start(), batch);
             while (!page.rows().isEmpty()) {
                 end(contents(page), ended, failures);
-                page = page.rows().size() < batch ? KeysetPage.start() : expired(page, batch);
+                page = page.rows().size() < batch ? KeysetPage.start() : readExpiredPage(page, batch);
             }
             if (!failures.isEmpty()) {
                 throw failures.get(0);
@@ -108,7 +108,7 @@ final class SqlInDoubtRecords implements InDoubtRecords {
         });
     }
 
-    private KeysetPage<Optional<InDoubtRecord>> expired(KeysetPage<Optional<InDoubtRecord>> after, int batch)
+    private KeysetPage<Optional<InDoubtRecord>> readExpiredPage(KeysetPage<Optional<InDoubtRecord>> after, int batch)
             throws Exception {
         SqlFunction<ResultSet, InDoubtRecord> reader = row -> {
             // This line only validates the recovery column. It throws for a value that this version does not know, and
@@ -164,16 +164,16 @@ final class SqlInDoubtRecords implements InDoubtRecords {
     @Override
     public List<InDoubtRecord> due(String operation, int most) throws Exception {
         List<InDoubtRecord> due = new ArrayList<>();
-        KeysetPage<Optional<InDoubtRecord>> page = due(operation, KeysetPage.start(), most);
+        KeysetPage<Optional<InDoubtRecord>> page = readDuePage(operation, KeysetPage.start(), most);
         due.addAll(contents(page));
         while (due.size() < most && page.rows().size() == most) {
-            page = due(operation, page, most);
+            page = readDuePage(operation, page, most);
             due.addAll(contents(page));
         }
         return due.subList(0, Math.min(most, due.size()));
     }
 
-    private KeysetPage<Optional<InDoubtRecord>> due(
+    private KeysetPage<Optional<InDoubtRecord>> readDuePage(
             String operation, KeysetPage<Optional<InDoubtRecord>> after, int most) throws Exception {
         return database.inBackground(() -> database.inNewTransaction(session -> after.next(
                 session,
@@ -217,10 +217,10 @@ final class SqlInDoubtRecords implements InDoubtRecords {
 
     @Override
     public boolean settle(InDoubtRecord claimed, ReconciliationDecision decision) throws Exception {
-        return database.inBackground(() -> settled(claimed, decision));
+        return database.inBackground(() -> applyDecision(claimed, decision));
     }
 
-    private boolean settled(InDoubtRecord claimed, ReconciliationDecision decision) throws Exception {
+    private boolean applyDecision(InDoubtRecord claimed, ReconciliationDecision decision) throws Exception {
         Parameters values = Parameters.of("note", Row.text(decision.note(), Row.VERDICT_LENGTH))
                 .and("new_owner", Owner.fresh());
         if (decision.isStillInDoubt()) {

@@ -98,11 +98,11 @@ public final class SqlJobs {
             return expired;
         }
         List<Optional<Long>> ids = database.inNewTransaction(session ->
-                session.find(AdminStatement.EXPIRIES, this::idUnlessRetained, Parameters.of("ids", expired)));
+                session.find(AdminStatement.EXPIRIES, this::readIdUnlessRetained, Parameters.of("ids", expired)));
         return ids.stream().flatMap(Optional::stream).toList();
     }
 
-    private Optional<Long> idUnlessRetained(ResultSet row) throws SQLException {
+    private Optional<Long> readIdUnlessRetained(ResultSet row) throws SQLException {
         String operation = Row.string(row, "operation");
         Duration expiredFor = Duration.ofMillis(row.getLong("expired_for"));
         return isRetained(operation, expiredFor) ? Optional.empty() : Optional.of(row.getLong("id"));

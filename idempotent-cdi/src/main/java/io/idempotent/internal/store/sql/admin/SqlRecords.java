@@ -84,11 +84,11 @@ final class SqlRecords implements IdempotencyRecords {
         return keyVariants(given).stream()
                 .flatMap(parts -> find(DigestEncoder.digest(tenant, caller, operation, parts)).stream())
                 .findFirst()
-                .map(this::shown);
+                .map(this::toRecord);
     }
 
     private Optional<RecordRow> find(Digest digest) {
-        return orUnavailable(() -> database.inNewTransaction(session ->
+        return runOrReject(() -> database.inNewTransaction(session ->
                         session.first(SqlStatement.READ, row -> row.getLong("id"), Parameters.of("digest", digest))))
                 .flatMap(this::read);
     }
@@ -99,17 +99,17 @@ final class SqlRecords implements IdempotencyRecords {
      * that value.
      */
     private Optional<RecordRow> read(long row) {
-        return orUnavailable(() -> database.inNewTransaction(
+        return runOrReject(() -> database.inNewTransaction(
                         session -> session.first(AdminStatement.RECORD, RecordRow::read, Parameters.of("id", row))))
                 .filter(found -> !found.attempt().operation().equals(SecretRecords.OPERATION));
     }
 
     /** Reads the row that a record id refers to. Returns empty if the row has changed since that id was given out. */
-    private Optional<RecordRow> unchanged(String id) {
+    private Optional<RecordRow> readIfUnchanged(String id) {
         return read(RecordRow.row(id)).filter(row -> row.id().equals(id));
     }
 
-    private IdempotencyRecord shown(RecordRow row) {
+    private IdempotencyRecord toRecord(RecordRow row) {
         return row.shown(
                 Optional.ofNullable(operations.get(row.attempt().operation())).map(Operation::definition), showsKeys);
     }
@@ -139,12 +139,12 @@ final class SqlRecords implements IdempotencyRecords {
 
     @Override
     public List<IdempotencyRecord> inDoubt(int most) {
-        return oldest(State.IN_DOUBT, most);
+        return readOldest(State.IN_DOUBT, most);
     }
 
     @Override
     public List<IdempotencyRecord> running(int most) {
-        return oldest(State.IN_PROGRESS, most);
+        return readOldest(State.IN_PROGRESS, most);
     }
 
     /**
@@ -155,17 +155,17 @@ final class SqlRecords implements IdempotencyRecords {
     @Override
     public List<IdempotencyRecord> failed(int most) {
         for (int limit = most; ; limit = (int) Math.min(Integer.MAX_VALUE, 4L * limit)) {
-            List<Optional<RecordRow>> rows = rows(
+            List<Optional<RecordRow>> rows = readRows(
                     AdminStatement.FAILED_RECORDS,
                     Parameters.of("outcome_kind", RecordRow.REJECTION).and("gone_kind", RecordRow.GONE),
                     limit);
             List<RecordRow> failed = rows.stream()
                     .flatMap(Optional::stream)
-                    .filter(row -> shown(row).failure().isPresent())
+                    .filter(row -> toRecord(row).failure().isPresent())
                     .limit(most)
                     .toList();
             if (failed.size() == most || rows.size() < limit) {
-                return failed.stream().map(this::shown).toList();
+                return failed.stream().map(this::toRecord).toList();
             }
         }
     }
@@ -175,30 +175,30 @@ final class SqlRecords implements IdempotencyRecords {
         if (most < 1) {
             throw new IllegalArgumentException("most must be positive");
         }
-        return orUnavailable(() -> new SqlJobs(database, operations).list(most, this::shown));
+        return runOrReject(() -> new SqlJobs(database, operations).list(most, this::toRecord));
     }
 
-    private List<IdempotencyRecord> oldest(State state, int most) {
-        return rows(AdminStatement.OLDEST_RECORDS, Parameters.of("state", state), most).stream()
+    private List<IdempotencyRecord> readOldest(State state, int most) {
+        return readRows(AdminStatement.OLDEST_RECORDS, Parameters.of("state", state), most).stream()
                 .flatMap(Optional::stream)
-                .map(this::shown)
+                .map(this::toRecord)
                 .toList();
     }
 
-    private List<Optional<RecordRow>> rows(Sql query, Parameters filter, int most) {
-        return orUnavailable(() -> database.inNewTransaction(
+    private List<Optional<RecordRow>> readRows(Sql query, Parameters filter, int most) {
+        return runOrReject(() -> database.inNewTransaction(
                 session -> session.find(query, doubts.ifReadable(RecordRow::read), filter.and("limit", most))));
     }
 
     @Override
     public Optional<String> childKey(String id, String name) {
-        return unchanged(id).map(row -> row.attempt().childKey(name));
+        return readIfUnchanged(id).map(row -> row.attempt().childKey(name));
     }
 
     @Override
     public boolean free(String id, String who, String why) {
         String note = note("did not happen", who, why);
-        return audited(id, note, row -> switch (row.shownState()) {
+        return changeAndAudit(id, note, row -> switch (row.shownState()) {
                     case RUNNING -> releaseRunning(row, note);
                     case SUCCEEDED ->
                         throw new IllegalStateException(
@@ -217,7 +217,7 @@ final class SqlRecords implements IdempotencyRecords {
             throw new IllegalStateException(
                     "The call may have had its effect elsewhere; it is in doubt when its lease has expired: settle it then");
         }
-        boolean isReleased = orUnavailable(() -> database.unlessLocked(
+        boolean isReleased = runOrReject(() -> database.unlessLocked(
                 () -> doubts.changed(AdminStatement.RELEASE_BY_OPERATOR, running.attempt(), noteColumn(note))));
         if (isReleased) {
             durable.rolledBack(running.attempt().hold());
@@ -233,7 +233,7 @@ final class SqlRecords implements IdempotencyRecords {
     @Override
     public boolean runAgain(String id, String who, String why) {
         String note = note("to run again", who, why);
-        Optional<RecordRow> released = audited(id, note, row -> {
+        Optional<RecordRow> released = changeAndAudit(id, note, row -> {
             if (row.isUnfinishedClaim()) {
                 return settle(row, ReconciliationDecision.notDone(note));
             }
@@ -256,7 +256,7 @@ final class SqlRecords implements IdempotencyRecords {
     public boolean erase(String id, String who, String why) {
         String note = note("erased", who, why);
         Owner owner = Owner.fresh();
-        Optional<RecordRow> erased = audited(id, note, row -> {
+        Optional<RecordRow> erased = changeAndAudit(id, note, row -> {
             if (row.state() == State.IN_PROGRESS || row.state() == State.IN_DOUBT) {
                 throw new IllegalStateException(
                         "The call is " + row.shownState() + "; erase it when it has ended or is settled");
@@ -291,37 +291,37 @@ final class SqlRecords implements IdempotencyRecords {
 
     private boolean compareAndSet(Sql update, RecordRow seen, Parameters newValues) {
         Parameters values = newValues.and(Row.parameters(seen.attempt().hold())).and("state", seen.state());
-        return orUnavailable(() ->
+        return runOrReject(() ->
                 database.unlessLocked(() -> database.inNewTransaction(session -> session.update(update, values) == 1)));
     }
 
     @Override
     public boolean happened(String id, @Nullable Object result, String who, String why) {
-        return happened(id, outcomes -> outcomes.found(result), note("happened", who, why));
+        return settleAsHappened(id, outcomes -> outcomes.found(result), note("happened", who, why));
     }
 
     @Override
     public boolean happenedWithJson(String id, String json, String who, String why) {
-        return happened(id, outcomes -> outcomes.found(outcomes.ofJson(json)), note("happened", who, why));
+        return settleAsHappened(id, outcomes -> outcomes.found(outcomes.ofJson(json)), note("happened", who, why));
     }
 
     @Override
     public boolean happenedWithoutResult(String id, String who, String why) {
-        return happened(id, OutcomeFormat::gone, note("happened", who, why));
+        return settleAsHappened(id, OutcomeFormat::gone, note("happened", who, why));
     }
 
-    private boolean happened(String id, Function<OutcomeFormat, Bytes> outcome, String note) {
-        return audited(
+    private boolean settleAsHappened(String id, Function<OutcomeFormat, Bytes> outcome, String note) {
+        return changeAndAudit(
                         id,
                         note,
                         row -> settle(
                                 row,
                                 ReconciliationDecision.done(
-                                        operation(row.inDoubt().operation()), row.inDoubt(), outcome, note)))
+                                        requireOperation(row.inDoubt().operation()), row.inDoubt(), outcome, note)))
                 .isPresent();
     }
 
-    private Operation operation(String name) {
+    private Operation requireOperation(String name) {
         Operation operation = operations.get(name);
         if (operation == null) {
             throw new IllegalStateException(
@@ -339,7 +339,7 @@ final class SqlRecords implements IdempotencyRecords {
     @Override
     public boolean askAgain(String id, String who, String why) {
         String note = note("to be asked about again", who, why);
-        return audited(id, note, row -> {
+        return changeAndAudit(id, note, row -> {
                     if (row.isUnfinishedClaim()) {
                         throw new IllegalStateException(
                                 "No reconciler decides about this call; check its writes yourself");
@@ -359,12 +359,12 @@ final class SqlRecords implements IdempotencyRecords {
         InDoubtRecord doubt = seen.inDoubt();
         boolean isSettled = seen.isUnfinishedClaim()
                 ? settleClaim(seen, decision)
-                : orUnavailable(() -> doubts.settle(doubt, decision));
+                : runOrReject(() -> doubts.settle(doubt, decision));
         if (isSettled && !decision.isStillInDoubt() && !seen.isUnfinishedClaim()) {
             events.publish(decision.event(), doubt.origin(), doubt.age());
         }
         return isSettled
-                || unchanged(seen.id())
+                || readIfUnchanged(seen.id())
                         .filter(again -> again.attempt().timesAsked() > doubt.timesAsked())
                         .map(again -> settle(again, decision))
                         .orElse(false);
@@ -390,8 +390,8 @@ final class SqlRecords implements IdempotencyRecords {
      *
      * @return the row as it was before, if the change was applied
      */
-    private Optional<RecordRow> audited(String id, String note, Predicate<RecordRow> step) {
-        Optional<RecordRow> changed = unchanged(id).filter(step);
+    private Optional<RecordRow> changeAndAudit(String id, String note, Predicate<RecordRow> step) {
+        Optional<RecordRow> changed = readIfUnchanged(id).filter(step);
         changed.ifPresent(row -> LOG.log(
                 System.Logger.Level.INFO,
                 "An operator changed record " + id + " of operation '"
@@ -415,7 +415,7 @@ final class SqlRecords implements IdempotencyRecords {
         return text.strip().replaceAll("[\\p{Cntrl}\\u0085\\u2028\\u2029]+", " ");
     }
 
-    private <T> T orUnavailable(Callable<T> step) {
+    private <T> T runOrReject(Callable<T> step) {
         try {
             return step.call();
         } catch (Exception failure) {

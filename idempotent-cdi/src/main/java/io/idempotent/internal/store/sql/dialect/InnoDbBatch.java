@@ -108,7 +108,7 @@ abstract class InnoDbBatch {
             if (isUnknown(chunk.get(i))) {
                 insertNext(chunk.subList(i, chunk.size()));
             }
-            replies.add(reply(chunk.get(i)));
+            replies.add(finishClaim(chunk.get(i)));
         }
         return replies;
     }
@@ -155,7 +155,7 @@ abstract class InnoDbBatch {
                 && found.row().replyTo(claim.reservation()) instanceof Acquisition.Succeeded;
     }
 
-    private Acquisition reply(Claim claim) throws SQLException {
+    private Acquisition finishClaim(Claim claim) throws SQLException {
         Status status = known.get(digest(claim));
         if (status instanceof Status.Inserted row) {
             ClaimedRow.remember(session, claim, row.id(), begin);

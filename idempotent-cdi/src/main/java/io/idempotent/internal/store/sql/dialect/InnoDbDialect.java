@@ -227,7 +227,7 @@ abstract class InnoDbDialect extends StandardDialect {
 
     @Override
     OptionalLong insertReservation(Session session, Parameters values) throws SQLException {
-        return inTime(session, any -> super.insertReservation(session, values));
+        return insertInTime(session, any -> super.insertReservation(session, values));
     }
 
     /** A lock or a rejected row undoes the whole statement here, but leaves the transaction usable. */
@@ -235,7 +235,7 @@ abstract class InnoDbDialect extends StandardDialect {
     public Optional<GroupInsert> groupInsert() {
         return Optional.of((session, rows) -> {
             try {
-                return inTime(session, any -> insertGroup(session, rows));
+                return insertInTime(session, any -> insertGroup(session, rows));
             } catch (SQLException failure) {
                 if (isRejection(failure) || fault(failure) == Fault.LOCKED) {
                     return List.of();
@@ -252,7 +252,7 @@ abstract class InnoDbDialect extends StandardDialect {
      * the wait for a semi-synchronous replica. The server can then still report success, although the replica has not
      * confirmed the rows.
      */
-    private static <T> T inTime(Session session, Session.SqlFunction<Session, T> insert) throws SQLException {
+    private static <T> T insertInTime(Session session, Session.SqlFunction<Session, T> insert) throws SQLException {
         long begin = System.nanoTime();
         T result = insert.apply(session);
         if (TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin)

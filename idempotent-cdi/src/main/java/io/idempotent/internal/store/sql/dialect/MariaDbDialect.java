@@ -66,16 +66,16 @@ final class MariaDbDialect extends InnoDbDialect {
     @Override
     public Optional<String> withTimeouts(Sql statement, String template) {
         String seconds = statement.equals(RESERVE_GROUP) ? "0" : "{lock_seconds}";
-        return statement.locks() == Locks.SEVERAL ? Optional.empty() : Optional.of(waiting(seconds, template));
+        return statement.locks() == Locks.SEVERAL ? Optional.empty() : Optional.of(withLockWait(seconds, template));
     }
 
     @Override
     public String templateInCallers(Sql statement) {
         if (statement.equals(SqlStatement.CLAIM) || statement.equals(MariaDbBatch.INSERT_RETURNING)) {
-            return waiting("0", statement.template());
+            return withLockWait("0", statement.template());
         }
         return statement.equals(ADD_EXPIRED_LEASE) || statement.equals(SqlStatement.DISCARD)
-                ? waiting("1", statement.template())
+                ? withLockWait("1", statement.template())
                 : statement.template();
     }
 
@@ -84,7 +84,7 @@ final class MariaDbDialect extends InnoDbDialect {
      * timeout has no effect on such a statement: the driver implements it with its own SET STATEMENT clause, which this
      * one overrides. Without max_statement_time here, the statement would therefore wait a day for a locked table.
      */
-    private static String waiting(String seconds, String template) {
+    private static String withLockWait(String seconds, String template) {
         return "SET STATEMENT innodb_lock_wait_timeout = " + seconds + ", max_statement_time = {statement_seconds} FOR "
                 + template;
     }

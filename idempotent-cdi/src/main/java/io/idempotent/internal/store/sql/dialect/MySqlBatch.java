@@ -88,11 +88,11 @@ final class MySqlBatch extends InnoDbBatch {
                         .map(claim ->
                                 values(claim, micros).and("digest", MySqlClaim.temporaryDigest(digest(claim), micros)))
                         .toList());
-        return session.first(LAST_ID, ids -> numbered(claims, ids.getLong(1), ids.getLong(2)), Parameters.NONE)
+        return session.first(LAST_ID, ids -> numberRows(claims, ids.getLong(1), ids.getLong(2)), Parameters.NONE)
                 .orElseThrow();
     }
 
-    private static List<TemporaryRow> numbered(List<Claim> claims, long first, long increment) {
+    private static List<TemporaryRow> numberRows(List<Claim> claims, long first, long increment) {
         List<TemporaryRow> rows = new ArrayList<>();
         for (Claim claim : claims) {
             rows.add(new TemporaryRow(

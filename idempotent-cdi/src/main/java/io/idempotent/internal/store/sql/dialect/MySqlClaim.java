@@ -79,7 +79,7 @@ final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
     private static Parameters parameters(Claim claim) {
         return ClaimedRow.parameters(claim)
                 .and("prefix", precedingPrefix(claim.reservation().digest()))
-                .and("nonce", Bytes.of(nonce()));
+                .and("nonce", Bytes.of(createNonce()));
     }
 
     /**
@@ -90,11 +90,11 @@ final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
         return Bytes.of(ByteBuffer.allocate(2 * PREFIX_LENGTH)
                 .put(precedingPrefix(digest).toArray())
                 .putLong(~micros)
-                .put(nonce())
+                .put(createNonce())
                 .array());
     }
 
-    private static byte[] nonce() {
+    private static byte[] createNonce() {
         byte[] nonce = new byte[Long.BYTES];
         ThreadLocalRandom.current().nextBytes(nonce);
         return nonce;

@@ -48,7 +48,7 @@ final class PortableClaim {
 
     private Acquisition run(boolean mayTryAgain) throws SQLException {
         try {
-            return rounds();
+            return claimInRounds();
         } catch (SQLException failure) {
             Fault fault = dialect.fault(failure);
             if (fault == Fault.ROLLED_BACK) {
@@ -76,7 +76,7 @@ final class PortableClaim {
                 .isPresent();
     }
 
-    private Acquisition rounds() throws SQLException {
+    private Acquisition claimInRounds() throws SQLException {
         for (int round = 0; round < ROUNDS; round++) {
             Optional<Row> row = round > 0 || claim.readsFirst() ? dialect.read(session, digest) : Optional.empty();
             if (row.isPresent() && !row.get().canBeTakenOver()) {

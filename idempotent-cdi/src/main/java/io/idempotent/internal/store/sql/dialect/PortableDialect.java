@@ -126,7 +126,7 @@ final class PortableDialect extends StandardDialect {
 
     @Override
     public Parameters parameters(Session session, NamedSql sql) throws SQLException {
-        return sql.names().contains("now") ? Parameters.of("now", now(session)) : Parameters.NONE;
+        return sql.names().contains("now") ? Parameters.of("now", readClock(session)) : Parameters.NONE;
     }
 
     /**
@@ -165,7 +165,7 @@ final class PortableDialect extends StandardDialect {
      * Reads the database's time in milliseconds, which the next statement gets as a parameter. The time is read first
      * so that the statement sees everything that was committed up to that time, for example the renewal of a lease.
      */
-    private static long now(Session session) throws SQLException {
+    private static long readClock(Session session) throws SQLException {
         return session.first(CLOCK, PortableDialect::millis, Parameters.NONE).orElseThrow();
     }
 
@@ -257,7 +257,7 @@ final class PortableDialect extends StandardDialect {
 
     @Override
     public Map<Owner, Renewal.Answer> renew(Session session, List<Renewal> renewals) throws SQLException {
-        return PortableRenewal.renew(session, renewals, now(session));
+        return PortableRenewal.renew(session, renewals, readClock(session));
     }
 
     /** Puts each row into a transaction of its own, so that a purge never holds one lock while it waits for another. */
@@ -314,7 +314,7 @@ final class PortableDialect extends StandardDialect {
 
     @Override
     public Optional<String> unsupportedVersion(Session session) throws SQLException {
-        Optional<String> server = unsupportedServer(session);
+        Optional<String> server = findUnsupportedServer(session);
         if (server.isPresent()) {
             return server;
         }
@@ -324,7 +324,7 @@ final class PortableDialect extends StandardDialect {
                 : super.unsupportedVersion(session);
     }
 
-    private Optional<String> unsupportedServer(Session session) throws SQLException {
+    private Optional<String> findUnsupportedServer(Session session) throws SQLException {
         String url = String.valueOf(session.connection().getMetaData().getURL());
         return vendor.driver()
                 .serverUrls()
@@ -363,7 +363,7 @@ final class PortableDialect extends StandardDialect {
         // No change of its settings would make an unsupported server safe, so the user is not asked for one.
         return problems.isEmpty()
                 ? problems
-                : unsupportedServer(session).map(List::of).orElse(problems);
+                : findUnsupportedServer(session).map(List::of).orElse(problems);
     }
 
     @Override

@@ -60,13 +60,13 @@ final class PostgresAborts {
     BooleanSupplier watch(Connection handle) throws SQLException {
         try (ResultSet none = handle.createArrayOf("int8", new Long[0]).getResultSet()) {
             Connection pooled = none.getStatement().getConnection();
-            Method getter = stateGetters.computeIfAbsent(pooled.getClass(), PostgresAborts::stateGetter);
+            Method getter = stateGetters.computeIfAbsent(pooled.getClass(), PostgresAborts::findStateGetter);
             Object own = pooled.unwrap(getter.getDeclaringClass());
-            return () -> state(getter, own).equals("FAILED");
+            return () -> readState(getter, own).equals("FAILED");
         }
     }
 
-    private static Method stateGetter(Class<?> connection) {
+    private static Method findStateGetter(Class<?> connection) {
         try {
             return connection.getMethod(STATE_GETTER);
         } catch (NoSuchMethodException wrapper) {
@@ -82,7 +82,7 @@ final class PostgresAborts {
         }
     }
 
-    private static String state(Method getter, Object connection) {
+    private static String readState(Method getter, Object connection) {
         try {
             return getter.invoke(connection).toString();
         } catch (ReflectiveOperationException other) {

@@ -124,7 +124,7 @@ final class PostgresDialect extends StandardDialect {
     @Override
     public void bind(PreparedStatement statement, int index, String name, Object value) throws SQLException {
         if (value instanceof List<?> values) {
-            statement.setArray(index, array(statement.getConnection(), values));
+            statement.setArray(index, createArray(statement.getConnection(), values));
         } else {
             super.bind(statement, index, name, value);
         }
@@ -134,7 +134,7 @@ final class PostgresDialect extends StandardDialect {
      * Converts a list to an SQL array, whose type follows from the first element. The list is never empty, and only
      * lists of bytes contain NULLs.
      */
-    private static Array array(Connection connection, List<?> values) throws SQLException {
+    private static Array createArray(Connection connection, List<?> values) throws SQLException {
         Object first = values.get(0);
         if (first instanceof Bytes || first instanceof Optional) {
             byte[][] arrays = new byte[values.size()][];
@@ -301,12 +301,12 @@ final class PostgresDialect extends StandardDialect {
         Parameters leases = Parameters.arrays(
                 renewals.stream().map(StandardRenewal::parameters).toList());
         List<Map.Entry<Owner, Renewal.Answer>> answers =
-                session.find(PostgresStatements.RENEW, PostgresDialect::renewalAnswer, leases);
+                session.find(PostgresStatements.RENEW, PostgresDialect::readRenewalAnswer, leases);
         return answers.stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, second) -> second));
     }
 
-    private static Map.Entry<Owner, Renewal.Answer> renewalAnswer(ResultSet row) throws SQLException {
+    private static Map.Entry<Owner, Renewal.Answer> readRenewalAnswer(ResultSet row) throws SQLException {
         Owner owner = Row.owner(row.getBytes("owner"));
         return Map.entry(owner, row.getBoolean("confirmed") ? Renewal.Answer.CONFIRMED : Renewal.Answer.UNKNOWN);
     }

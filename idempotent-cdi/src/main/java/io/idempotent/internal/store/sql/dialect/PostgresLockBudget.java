@@ -73,7 +73,7 @@ final class PostgresLockBudget {
 
     boolean tryTake(Session session, int claims) throws SQLException {
         LockTable table = lockTable(session);
-        int before = taken(session);
+        int before = countTaken(session);
         int total = before + claims;
         int counted = Math.max(total, UNCOUNTED) - Math.max(before, UNCOUNTED);
         if (counted != 0) {
@@ -94,12 +94,12 @@ final class PostgresLockBudget {
      * of a transaction, which the limits always allow, this method simply assumes that locks are held.
      */
     void takeForDuplicate(Session session) throws SQLException {
-        if (taken(session) < UNCOUNTED || isSerializable(session)) {
+        if (countTaken(session) < UNCOUNTED || isSerializable(session)) {
             take(session, 1);
         }
     }
 
-    private int taken(Session session) {
+    private int countTaken(Session session) {
         return session.resource(this, Integer.class).orElse(0);
     }
 

@@ -47,7 +47,7 @@ final class StandardRenewal {
         List<Renewal> live = renewals.stream()
                 .filter(renewal -> leases.containsKey(renewal.hold().owner()))
                 .toList();
-        Set<Long> locked = locked(session, live, leases);
+        Set<Long> locked = lockLeases(session, live, leases);
         List<Renewal> own = new ArrayList<>();
         List<Renewal> former = new ArrayList<>();
         List<Renewal> first = new ArrayList<>();
@@ -87,7 +87,7 @@ final class StandardRenewal {
         return leases;
     }
 
-    private static Set<Long> locked(Session session, List<Renewal> live, Map<Owner, Optional<Owner>> leases)
+    private static Set<Long> lockLeases(Session session, List<Renewal> live, Map<Owner, Optional<Owner>> leases)
             throws SQLException {
         List<Long> rows = rows(live.stream()
                 .filter(renewal -> leases.getOrDefault(renewal.hold().owner(), Optional.empty())

@@ -42,7 +42,7 @@ sealed interface TableLookup {
             try (PreparedStatement statement = connection.prepareStatement(query)) {
                 statement.setString(1, table.toUpperCase(Locale.ROOT));
                 statement.setString(2, connection.getSchema());
-                return firstValue(statement);
+                return readFirstValue(statement);
             }
         }
     }
@@ -70,7 +70,7 @@ sealed interface TableLookup {
         public Optional<String> schemaOf(Connection connection, String table) throws SQLException {
             try (PreparedStatement statement = connection.prepareStatement(SCHEMA)) {
                 statement.setNString(1, table);
-                return firstValue(statement);
+                return readFirstValue(statement);
             }
         }
 
@@ -93,7 +93,7 @@ sealed interface TableLookup {
         }
     }
 
-    private static Optional<String> firstValue(PreparedStatement query) throws SQLException {
+    private static Optional<String> readFirstValue(PreparedStatement query) throws SQLException {
         try (ResultSet found = query.executeQuery()) {
             return found.next() ? Optional.of(found.getString(1)) : Optional.empty();
         }

@@ -74,16 +74,16 @@ final class DatabaseCheck {
     List<String> problems(int maxResult) {
         warnOfMissingKeys();
         try {
-            return database.read(session -> problems(session, maxResult));
+            return database.read(session -> findProblems(session, maxResult));
         } catch (Exception failure) {
             return List.of("The database cannot be examined: " + failure.getMessage()
                     + ". Check that it is running, and that the user may read its settings.");
         }
     }
 
-    private List<String> problems(Session session, int maxResult) throws SQLException {
+    private List<String> findProblems(Session session, int maxResult) throws SQLException {
         Optional<String> version = dialect.unsupportedVersion(session);
-        Optional<String> rejected = runsStatements(session) ? Optional.empty() : rejectedStatement(session);
+        Optional<String> rejected = runsStatements(session) ? Optional.empty() : findRejectedStatement(session);
         if (rejected.isPresent()) {
             return List.of(rejected.get() + " "
                     + version.orElse(
@@ -147,13 +147,13 @@ final class DatabaseCheck {
      */
     private void warnOfMissingKeys() {
         try {
-            database.read(this::missingKeys).forEach(warnings);
+            database.read(this::findMissingKeys).forEach(warnings);
         } catch (Exception failure) {
             RedactedSqlError.log(System.Logger.Level.DEBUG, "The keys of the tables could not be read", failure);
         }
     }
 
-    private List<Problem> missingKeys(Session session) throws SQLException {
+    private List<Problem> findMissingKeys(Session session) throws SQLException {
         Tables tables = new Tables(session.connection(), dialect, database.tableNames());
         List<Problem> missing = new ArrayList<>();
         for (String column : tables.withoutPrimaryKey()) {
@@ -192,7 +192,7 @@ final class DatabaseCheck {
      * rejected statement for document numbers also causes only a warning, because an application may never use that
      * feature.
      */
-    private Optional<String> rejectedStatement(Session session) {
+    private Optional<String> findRejectedStatement(Session session) {
         Optional<String> unchecked = Optional.empty();
         for (Sql statement : dialect.statements()) {
             try {

@@ -33,7 +33,7 @@ public record DatabaseLocation(String product, String url, String catalog) {
             ServerLookup server, String datasource, Function<String, Optional<Dialect>> dialects) {
         try {
             Optional<DataSource> source = DataSourceLookup.find(server, datasource);
-            return source.isPresent() ? Optional.of(of(source.get(), dialects)) : Optional.empty();
+            return source.isPresent() ? Optional.of(readLocation(source.get(), dialects)) : Optional.empty();
         } catch (SQLException | RuntimeException failure) {
             RedactedSqlError.log(
                     System.Logger.Level.DEBUG, "The datasource " + datasource + " could not be examined", failure);
@@ -41,7 +41,7 @@ public record DatabaseLocation(String product, String url, String catalog) {
         }
     }
 
-    private static DatabaseLocation of(DataSource source, Function<String, Optional<Dialect>> dialects)
+    private static DatabaseLocation readLocation(DataSource source, Function<String, Optional<Dialect>> dialects)
             throws SQLException {
         try (Connection connection = source.getConnection()) {
             DatabaseMetaData about = connection.getMetaData();

@@ -72,8 +72,8 @@ public final class HomeSchema {
             try (Connection connection = database.source().getConnection()) {
                 database.useTables(
                         configured.isPresent()
-                                ? checked(connection, unqualified, configured.get())
-                                : detected(database, connection, unqualified));
+                                ? checkConfiguredSchema(connection, unqualified, configured.get())
+                                : detectSchema(database, connection, unqualified));
             }
         }
     }
@@ -93,7 +93,8 @@ public final class HomeSchema {
         return names(metadata, unqualified, schema.orElseThrow(() -> new MissingSchemaException(name)));
     }
 
-    private TableNames checked(Connection connection, TableNames unqualified, String name) throws SQLException {
+    private TableNames checkConfiguredSchema(Connection connection, TableNames unqualified, String name)
+            throws SQLException {
         TableNames names = named(connection, unqualified, name);
         if (!hasTables(connection, names) && hasTables(connection, unqualified)) {
             warnings.accept(
@@ -112,7 +113,7 @@ public final class HomeSchema {
      * It does not search on a product whose schemas are whole databases. There, a routing datasource may lead to other
      * servers, on which the detected name could be wrong.
      */
-    private TableNames detected(SqlDatabase database, Connection connection, TableNames unqualified)
+    private TableNames detectSchema(SqlDatabase database, Connection connection, TableNames unqualified)
             throws SQLException {
         DatabaseMetaData metadata = connection.getMetaData();
         List<String> schemas = metadata.supportsSchemasInDataManipulation()

@@ -46,13 +46,13 @@ final class OtherPrefixes {
 
     List<Problem> warnings() {
         try {
-            List<TableNames> others = database.read(session -> others(session.connection()));
+            List<TableNames> others = database.read(session -> findOthers(session.connection()));
             if (others.isEmpty()) {
                 return List.of();
             }
-            Set<String> ownNames = database.read(session -> namesInUse(session, own));
+            Set<String> ownNames = database.read(session -> readNamesInUse(session, own));
             return others.stream()
-                    .flatMap(other -> evidence(other, ownNames).map(text -> warning(other, text)).stream())
+                    .flatMap(other -> findEvidence(other, ownNames).map(text -> warning(other, text)).stream())
                     .toList();
         } catch (Exception failure) {
             return List.of(new Problem(
@@ -67,7 +67,7 @@ final class OtherPrefixes {
      * Returns the tables with another prefix that are in the schema of the application's tables, or that the connection
      * finds without a schema. The latter matter if the schema and the prefix were changed together.
      */
-    private List<TableNames> others(Connection connection) throws SQLException {
+    private List<TableNames> findOthers(Connection connection) throws SQLException {
         Catalog catalog = new Catalog(connection);
         String table = TableNames.DEFAULT.reservation();
         Set<String> prefixes = new TreeSet<>(catalog.prefixesOf(connection.getCatalog(), table));
@@ -94,10 +94,10 @@ final class OtherPrefixes {
     }
 
     /** Returns why the other tables may have this application's records, or empty if nothing suggests that. */
-    private Optional<String> evidence(TableNames other, Set<String> ownNames) {
+    private Optional<String> findEvidence(TableNames other, Set<String> ownNames) {
         Set<String> otherNames;
         try {
-            otherNames = database.read(session -> namesInUse(session, other));
+            otherNames = database.read(session -> readNamesInUse(session, other));
         } catch (Exception unreadable) {
             RedactedSqlError.log(System.Logger.Level.DEBUG, other.reservation() + " could not be read", unreadable);
             return ownNames.isEmpty() ? Optional.of("cannot be read, and may have records") : Optional.empty();
@@ -118,7 +118,7 @@ final class OtherPrefixes {
      * <p>The operations come from the newest unexpired records, and the series from the document numbers. The library's
      * own rows are left out, because every application has them. Their series have names in parentheses.
      */
-    private static Set<String> namesInUse(Session session, TableNames names) throws SQLException {
+    private static Set<String> readNamesInUse(Session session, TableNames names) throws SQLException {
         Sql records = Sql.of(
                 Sql.Locks.NONE,
                 "SELECT operation, CASE WHEN state IN ('R', 'C') OR (state = 'S' AND expires_at <= {now}) THEN 0 ELSE 1 END"

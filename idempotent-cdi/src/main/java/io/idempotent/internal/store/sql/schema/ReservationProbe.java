@@ -30,10 +30,10 @@ final class ReservationProbe {
      * another error keeps the probe from deciding.
      */
     static Optional<String> problem(SqlDatabase database) throws Exception {
-        return DryRun.rolledBack(database, session -> problem(database, session));
+        return DryRun.rolledBack(database, session -> findProblem(database, session));
     }
 
-    private static Optional<String> problem(SqlDatabase database, Session session) throws SQLException {
+    private static Optional<String> findProblem(SqlDatabase database, Session session) throws SQLException {
         Reservation witness = Probe.reservation();
         if (!(database.dialect().reserve(session, Probe.values(witness)) instanceof Insertion.Inserted)) {
             return Optional.of(
@@ -50,12 +50,12 @@ final class ReservationProbe {
             Optional<Row> row = database.dialect().read(session, witness.digest());
             return row.isPresent()
                     ? checkTimeColumns(row.get(), database.tableNames())
-                    : Optional.of(lost("rolls the whole transaction back"));
+                    : Optional.of(describeLoss("rolls the whole transaction back"));
         } catch (SQLException failure) {
             if (!isOfEndedTransaction(failure)) {
                 throw failure;
             }
-            return Optional.of(lost("aborts the whole transaction (SQLState " + failure.getSQLState() + ")"));
+            return Optional.of(describeLoss("aborts the whole transaction (SQLState " + failure.getSQLState() + ")"));
         }
     }
 
@@ -80,7 +80,7 @@ final class ReservationProbe {
         return String.valueOf(failure.getSQLState()).startsWith("25");
     }
 
-    private static String lost(String how) {
+    private static String describeLoss(String how) {
         return "A duplicate key " + how
                 + ", so that a duplicate call would undo its caller's earlier work. Switch off the setting"
                 + " of the database, driver or proxy that ends a transaction at its first error, or use a database of docs/operations/tables.md.";

@@ -50,7 +50,7 @@ final class RoutingWatch implements Route {
         this.database = database;
         this.isSchemaConfigured = isSchemaConfigured;
         this.warnings = warnings;
-        this.first = address(connection);
+        this.first = readAddress(connection);
     }
 
     /**
@@ -74,7 +74,7 @@ final class RoutingWatch implements Route {
         if (hasWarned.get() || first.isEmpty()) {
             return;
         }
-        if (address(connection).filter(other -> !other.equals(first.get())).isPresent()) {
+        if (readAddress(connection).filter(other -> !other.equals(first.get())).isPresent()) {
             if (!isSchemaConfigured) {
                 // The schema was detected in the first database, and may not exist in this one. So stop qualifying the
                 // table names.
@@ -91,7 +91,7 @@ final class RoutingWatch implements Route {
      * schema of the library's tables is configured. Some databases call a schema a catalog, and an application may
      * switch it for each tenant. That is harmless then, because the statements name the configured schema.
      */
-    private Optional<Address> address(Connection connection) throws SQLException {
+    private Optional<Address> readAddress(Connection connection) throws SQLException {
         try {
             String url = String.valueOf(connection.getMetaData().getURL());
             int end = 0;

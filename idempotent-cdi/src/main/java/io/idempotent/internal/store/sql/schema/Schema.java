@@ -152,7 +152,7 @@ public final class Schema {
 
     @SuppressWarnings("try") // the resource is only there to be closed
     private void createOnce(Connection connection, Tables tables) throws SQLException, InterruptedException {
-        List<String> pending = pending(connection, tables);
+        List<String> pending = findPendingStatements(connection, tables);
         // A database can show a new table before its primary key. So another node may be at its last statement although
         // nothing is missing, and this node must wait for the lock before it checks the tables.
         if (pending.isEmpty() && !SchemaLock.isHeld(connection, database.tableNames())) {
@@ -178,7 +178,7 @@ public final class Schema {
                         .toList());
         awaitKeyOfLockTable(tables);
         try (SchemaLock lock = SchemaLock.acquire(connection, database.tableNames(), SchemaLock.ABANDONED_AFTER)) {
-            run(connection, pending(connection, tables));
+            run(connection, findPendingStatements(connection, tables));
         }
     }
 
@@ -207,7 +207,7 @@ public final class Schema {
      * transactions even if nothing is missing. It also checks only the current schema, so it could create an empty
      * table that hides the real one in another schema.
      */
-    private List<String> pending(Connection connection, Tables tables) throws SQLException {
+    private List<String> findPendingStatements(Connection connection, Tables tables) throws SQLException {
         List<String> pending = new ArrayList<>();
         TableNames names = database.tableNames();
         boolean isNew = !tables.exists(names.reservation());

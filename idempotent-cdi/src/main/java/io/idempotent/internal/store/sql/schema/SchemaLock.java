@@ -57,7 +57,7 @@ final class SchemaLock implements AutoCloseable {
                 lock.update(INSERT, lock.token);
                 return lock;
             } catch (SQLException failure) {
-                OptionalLong holder = lock.holder();
+                OptionalLong holder = lock.readHolder();
                 // The insert of the lock's row has failed, usually because another node holds the lock. If nobody holds
                 // it now, it may just have been released, so try again. If nobody holds it after two consecutive
                 // failures, the error has another cause.
@@ -75,12 +75,12 @@ final class SchemaLock implements AutoCloseable {
     /** Returns whether a node holds the lock. Connections without auto-commit do not use the lock. */
     static boolean isHeld(Connection connection, TableNames tables) throws SQLException {
         return connection.getAutoCommit()
-                && new SchemaLock(connection, tables).holder().isPresent();
+                && new SchemaLock(connection, tables).readHolder().isPresent();
     }
 
     private void awaitRelease(OptionalLong holder, Duration abandonedAfter) throws SQLException, InterruptedException {
         long since = System.nanoTime();
-        while (holder().equals(holder)) {
+        while (readHolder().equals(holder)) {
             if (System.nanoTime() - since >= abandonedAfter.toNanos()) {
                 update(DELETE, holder.getAsLong());
                 return;
@@ -100,7 +100,7 @@ final class SchemaLock implements AutoCloseable {
         }
     }
 
-    private OptionalLong holder() throws SQLException {
+    private OptionalLong readHolder() throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(tables.render(HOLDER))) {
             statement.setBytes(1, new byte[Digest.LENGTH]);
             try (ResultSet row = statement.executeQuery()) {

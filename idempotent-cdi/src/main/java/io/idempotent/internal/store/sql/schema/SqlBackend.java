@@ -119,16 +119,16 @@ public final class SqlBackend {
         try {
             source = DataSourceLookup.find(server, name.name());
         } catch (RuntimeException failure) {
-            problems.accept(notCreated(name.name(), failure));
+            problems.accept(describeNotCreated(name.name(), failure));
             return Optional.empty();
         }
         if (source.isEmpty()) {
-            problems.accept(notFound(name));
+            problems.accept(describeNotFound(name));
         }
         return source;
     }
 
-    private static String notFound(DatasourceName name) {
+    private static String describeNotFound(DatasourceName name) {
         String datasource = name.name();
         return (name.isDefault() ? "idempotent.datasource" : "an operation") + " names '" + datasource
                 + "', but there is neither such a JNDI resource nor such a DataSource bean"
@@ -136,7 +136,7 @@ public final class SqlBackend {
     }
 
     /** Names the place of the failure, because the message of a failed deployment has no stack trace of its cause. */
-    private static String notCreated(String datasource, RuntimeException failure) {
+    private static String describeNotCreated(String datasource, RuntimeException failure) {
         Throwable root = Problem.rootCause(failure);
         String cause = root.equals(failure) ? "" : ", caused by " + root;
         String place = root.getStackTrace().length == 0 ? "" : " at " + root.getStackTrace()[0];

@@ -68,16 +68,16 @@ public final class StatementCheck {
         DryRun.rolledBack(database, session -> {
             for (Sql statement : dialect.statements()) {
                 if (statement instanceof Enum<?> shared) {
-                    step(shared.name(), () -> send(session, statement));
+                    runStep(shared.name(), () -> send(session, statement));
                 }
             }
-            step("reservation", () -> reserve(session));
+            runStep("reservation", () -> reserve(session));
             return true;
         });
         DryRun.rolledBack(
                 database,
                 any -> database.inCallersTransaction(session -> {
-                    step("claim", () -> claim(session));
+                    runStep("claim", () -> claim(session));
                     return true;
                 }));
     }
@@ -86,7 +86,7 @@ public final class StatementCheck {
         void run() throws SQLException;
     }
 
-    private static void step(String name, Step step) throws SQLException {
+    private static void runStep(String name, Step step) throws SQLException {
         try {
             step.run();
         } catch (SQLException failure) {

@@ -97,7 +97,7 @@ final class Tables {
                 Map.entry(names.lease(), LEASES),
                 Map.entry(names.series(), NUMBERS))) {
             try {
-                problems.addAll(differences(table.getKey(), table.getValue()));
+                problems.addAll(findDifferences(table.getKey(), table.getValue()));
             } catch (SQLException failure) {
                 unreadable.add(names.of(table.getKey()) + " cannot be read: " + failure.getMessage());
             }
@@ -106,12 +106,12 @@ final class Tables {
             problems.add(remedyIfUnreadable(ifMissing) + ". " + String.join("; ", unreadable));
         }
         if (problems.isEmpty()) {
-            if (!indexes(names.reservation(), true).containsValue(List.of("digest"))) {
+            if (!readIndexes(names.reservation(), true).containsValue(List.of("digest"))) {
                 problems.add(
                         names.reservation() + ".digest has no unique constraint (" + names.prefixed("uk_idem")
                                 + ") of its own, which a partitioned table can have only if it is partitioned by HASH (digest)");
             }
-            shortResult(maxResult, ENVELOPE + overhead).ifPresent(problems::add);
+            checkResultLength(maxResult, ENVELOPE + overhead).ifPresent(problems::add);
         }
         return problems;
     }
@@ -124,7 +124,7 @@ final class Tables {
         List<String> columns = new ArrayList<>();
         for (Map.Entry<String, String> key :
                 List.of(Map.entry(names.lease(), "reservation_id"), Map.entry(names.series(), "digest"))) {
-            if (!indexes(key.getKey(), true).containsValue(List.of(key.getValue())) && isReadable(key.getKey())) {
+            if (!readIndexes(key.getKey(), true).containsValue(List.of(key.getValue())) && isReadable(key.getKey())) {
                 columns.add(key.getKey() + "." + key.getValue());
             }
         }
@@ -133,7 +133,7 @@ final class Tables {
 
     /** Returns whether an index of the reservation table begins with the id. A partitioned table may lack one. */
     boolean hasIndexOnId() throws SQLException {
-        return indexes(names.reservation(), false).values().stream()
+        return readIndexes(names.reservation(), false).values().stream()
                 .anyMatch(columns -> columns.get(0).equals("id"));
     }
 
@@ -142,7 +142,7 @@ final class Tables {
      * migration has run.
      */
     List<String> differences(Migration migration) throws SQLException {
-        return differences(
+        return findDifferences(
                 names.reservation(),
                 MIGRATED.stream()
                         .filter(column -> migration.columns().contains(column.name()))
@@ -150,7 +150,7 @@ final class Tables {
     }
 
     String remedyIfUnreadable(String ifMissing) {
-        return "The library looked in " + searchedSchema()
+        return "The library looked in " + describeSearchedSchema()
                 + ". If the tables are in another schema, set idempotent.sql.schema-name, or leave that unset"
                 + " and change the datasource's default schema (docs/operations/tables.md#flyway-and-liquibase). If they"
                 + " are in this one, grant this user access to them and the schema (docs/operations/tables.md#privileges)."
@@ -158,7 +158,7 @@ final class Tables {
     }
 
     /** Returns the schema in which the statements look for the tables. Some drivers call it a catalog. */
-    private String searchedSchema() {
+    private String describeSearchedSchema() {
         try {
             String schema = names.schema().orElse(connection.getSchema());
             String name = schema != null || connection.getMetaData().supportsSchemasInDataManipulation()
@@ -172,11 +172,11 @@ final class Tables {
         }
     }
 
-    private List<String> differences(String table, List<Column> expected) throws SQLException {
-        Map<String, Column> actual = columns(table);
+    private List<String> findDifferences(String table, List<Column> expected) throws SQLException {
+        Map<String, Column> actual = readColumns(table);
         if (actual.values().stream().allMatch(Column::nullable)
                 && !expected.stream().allMatch(Column::nullable)
-                && new Catalog(connection).hasNotNullColumn(catalog(), schema(), table)) {
+                && new Catalog(connection).hasNotNullColumn(catalog(), findSchema(), table)) {
             return List.of(table
                     + " is not read as a plain table: the catalog has its NOT NULL constraints, but a query does not."
                     + " On Citus, leave it undistributed on the coordinator (docs/special-cases/scaling.md#citus)");
@@ -191,8 +191,8 @@ final class Tables {
      * Returns a problem if the result column is too short for the largest result. Some databases cut a longer value
      * without an error, so that duplicates would get only a part of the result.
      */
-    private Optional<String> shortResult(int maxResult, int envelope) throws SQLException {
-        return Optional.ofNullable(columns(names.reservation()).get("result"))
+    private Optional<String> checkResultLength(int maxResult, int envelope) throws SQLException {
+        return Optional.ofNullable(readColumns(names.reservation()).get("result"))
                 .filter(result -> result.isShorterThan(maxResult + envelope))
                 .map(result -> names.reservation() + ".result holds " + result.length()
                         + " bytes, but idempotent.max-result is "
@@ -214,7 +214,7 @@ final class Tables {
 
     boolean isReadable(String table) {
         try {
-            return !columns(table).isEmpty();
+            return !readColumns(table).isEmpty();
         } catch (SQLException missing) {
             return false;
         }
@@ -226,16 +226,17 @@ final class Tables {
      */
     boolean hasIndex(String defaultName) throws SQLException {
         return exists(names.reservation())
-                && indexes(names.reservation(), false).keySet().stream().anyMatch(name -> name.endsWith(defaultName));
+                && readIndexes(names.reservation(), false).keySet().stream()
+                        .anyMatch(name -> name.endsWith(defaultName));
     }
 
     /** Returns whether the reservation table has all columns of a migration. Their types are not checked. */
     boolean hasColumnsOf(Migration migration) throws SQLException {
         return exists(names.reservation())
-                && columns(names.reservation()).keySet().containsAll(migration.columns());
+                && readColumns(names.reservation()).keySet().containsAll(migration.columns());
     }
 
-    private Map<String, Column> columns(String table) throws SQLException {
+    private Map<String, Column> readColumns(String table) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet none = statement.executeQuery("SELECT * FROM " + names.of(table) + " WHERE 1 = 0")) {
             return Column.of(none.getMetaData());
@@ -243,10 +244,10 @@ final class Tables {
     }
 
     /** Returns the column names of each index of a table, by index name. All names are in lower case. */
-    private Map<String, List<String>> indexes(String name, boolean onlyUnique) throws SQLException {
+    private Map<String, List<String>> readIndexes(String name, boolean onlyUnique) throws SQLException {
         Optional<List<IndexColumn>> ofDialect = dialect.indexColumns(connection, names.of(name), onlyUnique);
         Map<String, List<String>> columnsOfIndex = new HashMap<>();
-        for (IndexColumn found : ofDialect.isPresent() ? ofDialect.get() : indexColumnsOfDriver(name, onlyUnique)) {
+        for (IndexColumn found : ofDialect.isPresent() ? ofDialect.get() : readIndexColumnsOfDriver(name, onlyUnique)) {
             columnsOfIndex
                     .computeIfAbsent(found.index().toLowerCase(Locale.ROOT), any -> new ArrayList<>())
                     .add(found.column().toLowerCase(Locale.ROOT));
@@ -254,10 +255,10 @@ final class Tables {
         return columnsOfIndex;
     }
 
-    private List<IndexColumn> indexColumnsOfDriver(String name, boolean onlyUnique) throws SQLException {
+    private List<IndexColumn> readIndexColumnsOfDriver(String name, boolean onlyUnique) throws SQLException {
         String table = new Catalog(connection).stored(name);
         List<IndexColumn> columns = new ArrayList<>();
-        try (ResultSet rows = connection.getMetaData().getIndexInfo(catalog(), schema(), table, onlyUnique, true)) {
+        try (ResultSet rows = connection.getMetaData().getIndexInfo(catalog(), findSchema(), table, onlyUnique, true)) {
             while (rows.next()) {
                 columns.add(new IndexColumn(
                         String.valueOf(rows.getString("INDEX_NAME")), String.valueOf(rows.getString("COLUMN_NAME"))));
@@ -281,7 +282,7 @@ final class Tables {
      * Returns the schema that contains the tables, for metadata queries. With a search path, that need not be the
      * connection's current schema.
      */
-    private @Nullable String schema() throws SQLException {
+    private @Nullable String findSchema() throws SQLException {
         Optional<String> found =
                 names.schema().isPresent() ? names.schema() : dialect.schemaOf(connection, names.reservation());
         return found.isPresent() ? found.get() : connection.getSchema();

@@ -74,7 +74,7 @@ public record TextEncoding(IntPredicate stores, IntUnaryOperator width, String e
                 left -= width.applyAsInt(character);
                 stored.append(text.value(), at, left < 0 ? at : end);
             } else {
-                String escaped = escaped(text.value().substring(at, end));
+                String escaped = escapeCharacter(text.value().substring(at, end));
                 left -= escaped.length();
                 stored.append(left < 0 ? "" : escaped);
             }
@@ -83,7 +83,7 @@ public record TextEncoding(IntPredicate stores, IntUnaryOperator width, String e
         return stored.isEmpty() ? empty : stored.toString();
     }
 
-    private static String escaped(String character) {
+    private static String escapeCharacter(String character) {
         return character
                 .chars()
                 .mapToObj(unit -> ESCAPE + String.format(Locale.ROOT, "%04X", unit))
