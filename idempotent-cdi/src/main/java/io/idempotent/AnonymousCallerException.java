@@ -7,9 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The operation's keys are scoped to the caller, and the caller is not authenticated. The method did not run.
  *
- * @deprecated catch {@link IdempotencyException} and check for {@link Refusal#ANONYMOUS}. This class is still thrown.
+ * <p>Its {@link #refusal()} is {@link Refusal#ANONYMOUS}.
  */
-@Deprecated
 public final class AnonymousCallerException extends IdempotencyException {
     private static final long serialVersionUID = 1L;
 

@@ -8,9 +8,8 @@ import org.jspecify.annotations.Nullable;
  * The first call with this key threw an exception that is not listed in {@link Idempotent#replayOn()}, and its transaction
  * committed. The method is not run again.
  *
- * @deprecated catch {@link IdempotencyException} and check for {@link Refusal#FAILED}. This class is still thrown.
+ * <p>Its {@link #refusal()} is {@link Refusal#FAILED}.
  */
-@Deprecated
 public final class CommittedFailureException extends IdempotencyException {
     private static final long serialVersionUID = 1L;
 

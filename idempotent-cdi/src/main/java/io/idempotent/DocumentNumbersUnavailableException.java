@@ -5,9 +5,8 @@ package io.idempotent;
 /**
  * The database cannot issue a document number now. Retrying is safe, but may skip a number.
  *
- * @deprecated catch {@link IdempotencyException} and check for {@link Refusal#UNAVAILABLE}. This class is still thrown.
+ * <p>Its {@link #refusal()} is {@link Refusal#UNAVAILABLE}.
  */
-@Deprecated
 public final class DocumentNumbersUnavailableException extends IdempotencyException {
     private static final long serialVersionUID = 1L;
 

@@ -107,10 +107,8 @@ public record IdempotencyEvent(
         /**
          * A duplicate was rejected because the first call's result cannot be replayed.
          *
-         * @deprecated check {@link IdempotencyEvent#refusal()} for {@link Refusal#ANSWER_GONE}. Events and metrics
-         *     still have this outcome.
+         * <p>The event's {@link IdempotencyEvent#refusal()} is {@link Refusal#ANSWER_GONE}.
          */
-        @Deprecated
         RESULT_GONE,
         /** A duplicate was rejected because it is unknown whether the first call took effect. */
         DOUBT_KEPT,
@@ -119,10 +117,8 @@ public record IdempotencyEvent(
         /**
          * A duplicate was rejected under {@link WhenSucceeded#REJECT}.
          *
-         * @deprecated check {@link IdempotencyEvent#refusal()} for {@link Refusal#ALREADY_DONE}. Events and metrics
-         *     still have this outcome.
+         * <p>The event's {@link IdempotencyEvent#refusal()} is {@link Refusal#ALREADY_DONE}.
          */
-        @Deprecated
         ALREADY_SUCCEEDED,
         /** The call was rejected because its key was already used with another payload. */
         KEY_REUSED,

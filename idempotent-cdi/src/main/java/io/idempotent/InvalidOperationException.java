@@ -7,9 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An idempotent operation is misconfigured in a way that deployment could not detect. The method did not run.
  *
- * @deprecated catch {@link IdempotencyException} and check for {@link Refusal#INVALID_OPERATION}. This class is still thrown.
+ * <p>Its {@link #refusal()} is {@link Refusal#INVALID_OPERATION}.
  */
-@Deprecated
 public final class InvalidOperationException extends IdempotencyException {
     private static final long serialVersionUID = 1L;
 

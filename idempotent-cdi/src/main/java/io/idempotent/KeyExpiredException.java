@@ -7,9 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The key is a one-time token that has expired. The method did not run.
  *
- * @deprecated catch {@link IdempotencyException} and check for {@link Refusal#TOKEN_EXPIRED}. This class is still thrown.
+ * <p>Its {@link #refusal()} is {@link Refusal#TOKEN_EXPIRED}.
  */
-@Deprecated
 public final class KeyExpiredException extends IdempotencyException {
     private static final long serialVersionUID = 1L;
 

@@ -5,9 +5,8 @@ package io.idempotent;
 /**
  * A part of the key is null, blank or cannot be read from the arguments. The method did not run.
  *
- * @deprecated catch {@link KeyInvalidException} and check for {@link Refusal#KEY_MISSING}. This class is still thrown.
+ * <p>Its {@link #refusal()} is {@link Refusal#KEY_MISSING}.
  */
-@Deprecated
 public final class KeyMissingException extends KeyInvalidException {
     private static final long serialVersionUID = 1L;
 

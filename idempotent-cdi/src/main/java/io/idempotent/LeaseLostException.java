@@ -8,9 +8,8 @@ import org.jspecify.annotations.Nullable;
  * The attempt's lease expired, and another call may have taken over its key. Its transaction, if any, is rolled back.
  * Retry with the same key.
  *
- * @deprecated catch {@link IdempotencyException} and check for {@link Refusal#LEASE_LOST}. This class is still thrown.
+ * <p>Its {@link #refusal()} is {@link Refusal#LEASE_LOST}.
  */
-@Deprecated
 public final class LeaseLostException extends IdempotencyException {
     private static final long serialVersionUID = 1L;
 

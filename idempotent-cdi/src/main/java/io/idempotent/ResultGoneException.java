@@ -7,9 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The first call with this key has ended, but its result or exception cannot be replayed. It is not run again.
  *
- * @deprecated catch {@link IdempotencyException} and check for {@link Refusal#ANSWER_GONE}. This class is still thrown.
+ * <p>Its {@link #refusal()} is {@link Refusal#ANSWER_GONE}.
  */
-@Deprecated
 public final class ResultGoneException extends IdempotencyException {
     private static final long serialVersionUID = 1L;
 

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * a CDI bean, whose presence shows that the module is deployed. Implementations are thread-safe.
  *
  * @deprecated not for applications: this type connects the library's two jars
+ * @hidden
  */
 @Deprecated(since = "1.1.0")
 public interface AnswerFormat {

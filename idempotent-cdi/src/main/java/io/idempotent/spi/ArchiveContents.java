@@ -9,6 +9,7 @@ import java.util.List;
  * class loader identifies the application. The implementation is loaded with {@code ServiceLoader}.
  *
  * @deprecated not for applications: this type connects the library's two jars
+ * @hidden
  */
 @Deprecated(since = "1.1.0")
 public interface ArchiveContents {

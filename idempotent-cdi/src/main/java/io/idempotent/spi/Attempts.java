@@ -19,6 +19,7 @@ import java.util.function.Supplier;
  * <p>An injectable bean. Thread-safe.
  *
  * @deprecated not for applications: this type connects the library's two jars, and exposes the token secret
+ * @hidden
  */
 @Deprecated(since = "1.1.0")
 public interface Attempts {
@@ -196,6 +197,7 @@ public interface Attempts {
      * @param owner the name of the class that has the member
      * @param name its name; empty for a type
      * @param descriptor as in a class file; empty for a type
+     * @hidden
      */
     record Member(String owner, String name, String descriptor) {}
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param method returns the first call's result, or throws its replayed exception; used only if the other two
  *     components are empty
  * @deprecated not for applications: this type connects the library's two jars
+ * @hidden
  */
 @Deprecated(since = "1.1.0")
 public record Beginning(

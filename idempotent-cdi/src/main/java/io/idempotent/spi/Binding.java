@@ -20,6 +20,7 @@ import io.idempotent.KeyType;
  * @param annotation the annotation
  * @param boundClass the annotated class; empty if the method itself is annotated
  * @deprecated not for applications: this type connects the library's two jars
+ * @hidden
  */
 @Deprecated(since = "1.1.0")
 public record Binding(Idempotent annotation, Optional<Class<?>> boundClass) {

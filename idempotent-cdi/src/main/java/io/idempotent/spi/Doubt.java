@@ -15,6 +15,7 @@ public enum Doubt {
      * Provides the constants of {@link Doubt} under their deprecated names.
      *
      * @deprecated use {@link Doubt}
+     * @hidden
      */
     @Deprecated
     public static final class Reason {

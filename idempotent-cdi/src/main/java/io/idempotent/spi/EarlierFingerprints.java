@@ -8,6 +8,7 @@ package io.idempotent.spi;
  * match, and are never stored.
  *
  * @deprecated not for applications: this type connects the library's two jars
+ * @hidden
  */
 @Deprecated(since = "1.1.0")
 @FunctionalInterface
@@ -23,7 +24,11 @@ public interface EarlierFingerprints {
      */
     Match compare(Fingerprint stored);
 
-    /** The result of a comparison. */
+    /**
+     * The result of a comparison.
+     *
+     * @hidden
+     */
     enum Match {
         /** One of the earlier fingerprints equals the stored fingerprint. */
         SAME,

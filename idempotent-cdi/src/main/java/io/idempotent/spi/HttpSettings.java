@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param quotedKeysOnly whether a key without quotes is rejected
  * @param tokenCallers how many callers the token rate limit tracks at once
  * @deprecated not for applications: this type connects the library's two jars, and exposes the token secret
+ * @hidden
  */
 @Deprecated(since = "1.1.0")
 public record HttpSettings(

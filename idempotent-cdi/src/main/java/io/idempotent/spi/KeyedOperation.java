@@ -12,6 +12,7 @@ import io.idempotent.KeyType;
  * with the request or its resource method returns a response. Thread-safe.
  *
  * @deprecated not for applications: this type connects the library's two jars
+ * @hidden
  */
 @Deprecated(since = "1.1.0")
 public interface KeyedOperation {

@@ -18,6 +18,7 @@ import java.util.Optional;
  *     if only the operation's retention applies
  * @param earlier the request's fingerprints under earlier rules
  * @deprecated not for applications: this type connects the library's two jars
+ * @hidden
  */
 @Deprecated(since = "1.1.0")
 public record KeyedRequest(

@@ -9,6 +9,7 @@ import java.util.Optional;
  * Later reports are ignored, because a runtime may run its filters twice. Thread-safe.
  *
  * @deprecated not for applications: this type connects the library's two jars
+ * @hidden
  */
 @Deprecated(since = "1.1.0")
 public interface PendingAnswer {
@@ -16,6 +17,8 @@ public interface PendingAnswer {
     /**
      * Classifies a response by its status. The library uses this to decide whether to store the response or release the
      * key.
+     *
+     * @hidden
      */
     enum Kind {
         /** The request succeeded. */

@@ -9,6 +9,7 @@ package io.idempotent.spi;
  * <p>An injectable bean. Thread-safe.
  *
  * @deprecated not for applications: this type connects the library's two jars
+ * @hidden
  */
 @Deprecated(since = "1.2.0")
 public interface RunningRequests {
@@ -31,7 +32,11 @@ public interface RunningRequests {
      */
     boolean rejectsNew();
 
-    /** The handle through which the HTTP module reports the progress of one request. Thread-safe. */
+    /**
+     * The handle through which the HTTP module reports the progress of one request. Thread-safe.
+     *
+     * @hidden
+     */
     interface Request {
 
         /**

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * whether the method runs.
  *
  * @deprecated not for applications: this type connects the library's two jars
+ * @hidden
  */
 @Deprecated(since = "1.1.0")
 public interface ServedRequest {

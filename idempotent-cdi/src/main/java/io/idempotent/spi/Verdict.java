@@ -127,6 +127,7 @@ public sealed class Verdict {
      * The class of the verdict that {@link #happened} returns.
      *
      * @deprecated use {@link #happened}
+     * @hidden
      */
     @Deprecated
     public static final class Happened extends Verdict {
@@ -145,6 +146,7 @@ public sealed class Verdict {
      * The class of the verdict that {@link #happenedWithoutResult} returns.
      *
      * @deprecated use {@link #happenedWithoutResult}
+     * @hidden
      */
     @Deprecated
     public static final class HappenedWithoutResult extends Verdict {
@@ -162,6 +164,7 @@ public sealed class Verdict {
      * The class of the verdict that {@link #didNotHappen} returns.
      *
      * @deprecated use {@link #didNotHappen}
+     * @hidden
      */
     @Deprecated
     public static final class DidNotHappen extends Verdict {
@@ -179,6 +182,7 @@ public sealed class Verdict {
      * The class of the verdict that {@link #unknown} returns.
      *
      * @deprecated use {@link #unknown}
+     * @hidden
      */
     @Deprecated
     public static final class Unknown extends Verdict {

@@ -99,10 +99,16 @@ final class CaseRunner {
     }
 
     private static String name(Throwable failure) {
-        return failure.getClass() == IdempotencyException.class
-                        || failure.getClass().isAnnotationPresent(Deprecated.class)
-                ? "rejected: " + ((IdempotencyException) failure).refusal()
+        return failure instanceof IdempotencyException rejection && isFromFactory(rejection)
+                ? "rejected: " + rejection.refusal()
                 : failure.getClass().getSimpleName();
+    }
+
+    /** Returns whether {@link IdempotencyException#of} creates exceptions of this class. */
+    private static boolean isFromFactory(IdempotencyException rejection) {
+        return rejection.getClass()
+                == IdempotencyException.of(rejection.refusal(), rejection.operation())
+                        .getClass();
     }
 
     /** Waits until all is decided: nothing stays in progress. */

@@ -39,12 +39,18 @@ public class Calls {
     }
 
     static String name(Throwable failure) {
-        if (failure.getClass() == IdempotencyException.class
-                || failure.getClass().isAnnotationPresent(Deprecated.class)) {
-            return "rejected: " + ((IdempotencyException) failure).refusal();
+        if (failure instanceof IdempotencyException rejection && isFromFactory(rejection)) {
+            return "rejected: " + rejection.refusal();
         }
         String name = failure.getClass().getSimpleName();
         Throwable cause = failure.getCause();
         return failure instanceof EJBException && cause != null ? name + " of " + name(cause) : name;
+    }
+
+    /** Returns whether {@link IdempotencyException#of} creates exceptions of this class. */
+    private static boolean isFromFactory(IdempotencyException rejection) {
+        return rejection.getClass()
+                == IdempotencyException.of(rejection.refusal(), rejection.operation())
+                        .getClass();
     }
 }

@@ -8,8 +8,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Applications that catch a deprecated exception still get it. */
-class DeprecatedExceptionsTest {
+/** An application can catch a rejection by the class of its reason. */
+class ExceptionClassesTest {
 
     @ParameterizedTest
     @CsvSource({
@@ -26,6 +26,7 @@ class DeprecatedExceptionsTest {
 
         assertThat(IdempotencyException.of(refusal, "pay"))
                 .isExactlyInstanceOf(type)
+                .matches(thrown -> !thrown.getClass().isAnnotationPresent(Deprecated.class), "is not deprecated")
                 .hasMessage(plain.getMessage())
                 .returns(refusal, IdempotencyException::refusal)
                 .returns(plain.repeatAfter(), IdempotencyException::repeatAfter);
