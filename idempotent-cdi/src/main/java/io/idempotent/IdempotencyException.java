@@ -3,6 +3,7 @@
 package io.idempotent;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 import jakarta.ejb.ApplicationException;
@@ -25,6 +26,12 @@ public class IdempotencyException extends RuntimeException implements Cloneable 
 
     /** The cause as it was thrown. The superclass has the {@link PortableCause}, which is serialized in its place. */
     private final transient @Nullable Throwable localCause;
+
+    /**
+     * A copy from the time when nothing was suppressed on this exception. Java cannot remove a suppressed exception, not
+     * even from a clone, so {@link #writeReplace} needs this copy to replace one.
+     */
+    private transient volatile @Nullable IdempotencyException snapshot;
 
     /**
      * Creates the exception.
@@ -79,6 +86,7 @@ public class IdempotencyException extends RuntimeException implements Cloneable 
      * @param message what happened and what to do
      * @param cause the underlying failure, or null
      */
+    @SuppressWarnings("this-escape") // The snapshot calls no method that a subclass can override.
     IdempotencyException(
             Refusal refusal,
             String operation,
@@ -90,6 +98,12 @@ public class IdempotencyException extends RuntimeException implements Cloneable 
         this.operation = operation;
         this.refusal = refusal;
         this.repeatAfter = repeatAfter;
+        takeSnapshot();
+    }
+
+    /** Takes the {@link #snapshot}. A subclass that has fields must call this method again when it has set them. */
+    final void takeSnapshot() {
+        snapshot = copy();
     }
 
     /**
@@ -116,10 +130,10 @@ public class IdempotencyException extends RuntimeException implements Cloneable 
     }
 
     /**
-     * Creates the exception for a {@link Refusal}. Some reasons have a deprecated subclass, such as
-     * {@code LeaseLostException}. Unlike the constructors, this method returns that subclass, so that applications that
-     * catch it keep working. Subclasses that are not deprecated, such as {@link KeyReusedException}, are created with
-     * their own constructors.
+     * Creates the exception for a {@link Refusal}. Unlike the constructors, this method returns the subclass of these
+     * reasons: {@link AnonymousCallerException}, {@link CommittedFailureException}, {@link InvalidOperationException},
+     * {@link KeyExpiredException}, {@link LeaseLostException} and {@link ResultGoneException}. The other subclasses, such
+     * as {@link KeyReusedException}, are created with their own constructors.
      *
      * @param refusal the reason
      * @param operation the operation's name
@@ -192,32 +206,54 @@ public class IdempotencyException extends RuntimeException implements Cloneable 
     }
 
     /**
-     * Moves the retry delay out of its field if the serializer cannot write that field.
+     * Replaces what a remote client could not read: suppressed exceptions whose classes it may lack, and a retry delay
+     * that the serializer cannot write.
      *
-     * @return this exception, or a copy that has an {@link IiopDelay}
+     * @return this exception, or a copy
      */
     Object writeReplace() {
+        IdempotencyException portable = withPortableSuppressed();
         Duration delay = repeatAfter;
         if (delay == null || !IiopDelay.isNeeded()) {
+            return portable;
+        }
+        IdempotencyException copy = portable.copy();
+        copy.repeatAfter = null;
+        IiopDelay.addTo(copy, delay);
+        return copy;
+    }
+
+    private IdempotencyException withPortableSuppressed() {
+        List<Throwable> suppressed = List.of(getSuppressed());
+        List<Throwable> portable = PortableCause.ofAll(suppressed);
+        IdempotencyException bare = snapshot;
+        if (bare == null || portable.equals(suppressed)) {
             return this;
         }
+        IdempotencyException copy = bare.copy();
+        copy.setStackTrace(getStackTrace());
+        portable.forEach(copy::addSuppressed);
+        return copy;
+    }
+
+    private IdempotencyException copy() {
         try {
-            IdempotencyException copy = (IdempotencyException) super.clone();
-            copy.repeatAfter = null;
-            IiopDelay.addTo(copy, delay);
-            return copy;
+            return (IdempotencyException) super.clone();
         } catch (CloneNotSupportedException impossible) {
             throw new AssertionError(impossible);
         }
     }
 
     /**
-     * Moves an {@link IiopDelay} back into its field.
+     * Moves an {@link IiopDelay} back into its field, and prepares this exception for being sent on to another client.
      *
      * @return this exception
      */
     Object readResolve() {
         IiopDelay.takeFrom(this).ifPresent(delay -> repeatAfter = delay);
+        if (getSuppressed().length == 0) {
+            takeSnapshot();
+        }
         return this;
     }
 }

@@ -28,6 +28,7 @@ public final class InDoubtException extends IdempotencyException {
                         + " same key, or settle it as described in docs/operations/runbooks.md#a-call-is-in-doubt.",
                 null);
         this.acknowledgedStatus = acknowledgedStatus.orElse(0);
+        takeSnapshot();
     }
 
     /**

@@ -22,6 +22,7 @@ public sealed class KeyInvalidException extends IdempotencyException permits Key
     public KeyInvalidException(Refusal refusal, String operation, String part, String why) {
         super(refusal, operation, "the part " + part + " " + why + "; the call was rejected before it ran.", null);
         this.part = part;
+        takeSnapshot();
     }
 
     /**
@@ -41,7 +42,7 @@ public sealed class KeyInvalidException extends IdempotencyException permits Key
      * @param operation the operation's name
      * @param part the part, as it is written in the program
      * @param why what is wrong with its value, without the value
-     * @return an exception that can also be caught as the deprecated {@link KeyMissingException}
+     * @return a {@link KeyMissingException}
      */
     public static KeyInvalidException missing(String operation, String part, String why) {
         return new KeyMissingException(operation, part, why);

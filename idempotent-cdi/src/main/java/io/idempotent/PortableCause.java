@@ -14,15 +14,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the cause of a rejection into one that every remote EJB client can deserialize. A client lacks the classes of
- * the server's JDBC driver, pool and Redis client, and one missing class would make the whole rejection unreadable.
+ * Converts the cause and the suppressed exceptions of a rejection into ones that every remote EJB client can
+ * deserialize. A client lacks the classes of the server's JDBC driver, pool and Redis client, and may have another
+ * release of the library's internal classes. One missing class would make the whole rejection unreadable.
  */
 final class PortableCause {
     /** The class is recognized by its name, because JDBC is optional. */
     private static final String SQL_EXCEPTION = "java.sql.SQLException";
 
-    /** The exceptions that are being converted. Causes and suppressed exceptions can form a cycle. */
-    private final Set<Throwable> enclosing = Collections.newSetFromMap(new IdentityHashMap<>());
+    /** The exceptions whose conversion has begun. Causes and suppressed exceptions can form a cycle. */
+    private final Set<Throwable> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    /** Each exception is converted only once, however many others refer to it. That keeps the cost linear. */
+    private final IdentityHashMap<Throwable, Throwable> converted = new IdentityHashMap<>();
 
     private PortableCause() {}
 
@@ -31,20 +35,39 @@ final class PortableCause {
         return cause == null ? null : new PortableCause().convert(cause);
     }
 
+    /** Converts each of the exceptions as {@link #of} does. */
+    static List<Throwable> ofAll(List<Throwable> failures) {
+        return new PortableCause().convertAll(failures);
+    }
+
+    private List<Throwable> convertAll(List<Throwable> failures) {
+        return failures.stream().map(this::convert).toList();
+    }
+
     private Throwable convert(Throwable failure) {
-        if (!enclosing.add(failure)) {
-            return substitute(failure, null, List.of());
+        if (failure instanceof IdempotencyException && isPortable(failure)) {
+            // A rejection converts its own cause and its own suppressed exceptions.
+            return failure;
         }
-        Throwable original = failure.getCause();
-        Throwable cause = original == null ? null : convert(original);
-        // A rejection has converted its own cause already.
-        boolean hasPortableCause = failure instanceof IdempotencyException || Objects.equals(cause, original);
-        List<Throwable> suppressed =
-                Stream.of(failure.getSuppressed()).map(this::convert).toList();
-        enclosing.remove(failure);
-        return isPortable(failure) && hasPortableCause && suppressed.equals(List.of(failure.getSuppressed()))
-                ? failure
-                : substitute(failure, cause, suppressed);
+        Throwable known = converted.get(failure);
+        if (known != null) {
+            return known;
+        }
+        boolean closesCycle = !visited.add(failure);
+        Throwable portable = closesCycle ? substitute(failure, null, List.of()) : convertWithNested(failure);
+        converted.put(failure, portable);
+        return portable;
+    }
+
+    private Throwable convertWithNested(Throwable failure) {
+        Throwable cause = failure.getCause();
+        Throwable portableCause = cause == null ? null : convert(cause);
+        List<Throwable> suppressed = List.of(failure.getSuppressed());
+        List<Throwable> portableSuppressed = convertAll(suppressed);
+        if (isPortable(failure) && Objects.equals(portableCause, cause) && portableSuppressed.equals(suppressed)) {
+            return failure;
+        }
+        return substitute(failure, portableCause, portableSuppressed);
     }
 
     /** Returns whether every client can read the exception, apart from its cause and its suppressed exceptions. */

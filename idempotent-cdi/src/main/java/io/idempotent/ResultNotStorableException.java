@@ -28,6 +28,7 @@ public final class ResultNotStorableException extends IdempotencyException {
                 "the result cannot be stored: " + why + " The transaction is rolled back.",
                 cause);
         this.reason = why;
+        takeSnapshot();
     }
 
     /**

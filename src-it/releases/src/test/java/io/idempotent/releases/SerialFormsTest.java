@@ -8,22 +8,31 @@ import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.ObjectStreamClass;
+import java.io.ObjectStreamField;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.net.ConnectException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalInt;
 
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Provider;
 import jakarta.interceptor.InvocationContext;
 
+import io.idempotent.BatchItemException;
 import io.idempotent.IdempotencyException;
+import io.idempotent.InDoubtException;
+import io.idempotent.KeyMissingException;
 import io.idempotent.OperationInProgressException;
+import io.idempotent.Refusal;
+import io.idempotent.ResultNotStorableException;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.testing.Release;
 import org.junit.jupiter.api.AutoClose;
@@ -127,6 +136,81 @@ class SerialFormsTest {
                     .cause()
                     .hasMessageContaining(cause.getMessage());
         }
+    }
+
+    @Test
+    void suppressedDriverException_leavesEveryRejectionReadable_withAllItsFields() throws Exception {
+        List<IdempotencyException> rejections = List.of(
+                new StoreUnavailableException("pay", Duration.ofSeconds(3), new DriverException()),
+                new InDoubtException("pay", OptionalInt.of(202)),
+                new KeyMissingException("pay", "id", "is null"),
+                new ResultNotStorableException("pay", "it is too large.", null),
+                IdempotencyException.of(Refusal.NOT_ALLOWED, "pay"));
+
+        for (IdempotencyException rejection : rejections) {
+            DriverException closing = new DriverException();
+            closing.addSuppressed(rejection);
+            rejection.addSuppressed(closing);
+            rejection.addSuppressed(new BatchItemException(2));
+
+            for (ClassLoader client : List.of(released, current)) {
+                Throwable read = (Throwable) sentTo(getClass().getClassLoader(), sentTo(client, rejection));
+                assertThat(read).hasSameClassAs(rejection).hasMessage(rejection.getMessage());
+                assertThat(fieldsOf(read)).isEqualTo(fieldsOf(rejection));
+                assertThat(read.getStackTrace()).isEqualTo(rejection.getStackTrace());
+                assertThat(read.getSuppressed())
+                        .hasExactlyElementsOfTypes(SQLException.class, BatchItemException.class);
+            }
+            assertThat(rejection.getSuppressed()).hasSize(2).startsWith(closing);
+        }
+    }
+
+    @Test
+    void rejectionFromAnotherServer_canBeSentOn_withASuppressedDriverException() throws Exception {
+        Throwable received =
+                (Throwable) sentTo(current, new OperationInProgressException("pay", Duration.ofSeconds(1)));
+        received.addSuppressed(new DriverException());
+
+        assertThat(((Throwable) sentTo(released, received)).getSuppressed())
+                .hasExactlyElementsOfTypes(SQLException.class);
+    }
+
+    @Test
+    void failuresThatSuppressAllEarlierOnes_areEachCopiedOnce() throws Exception {
+        List<Throwable> failures = new ArrayList<>();
+        while (failures.size() < 12) {
+            Throwable next = new DriverException();
+            failures.forEach(next::addSuppressed);
+            failures.add(next);
+        }
+        Throwable rejection = new StoreUnavailableException("pay", Duration.ofSeconds(1), failures.get(11));
+
+        Throwable[] read = ((Throwable) sentTo(released, rejection)).getCause().getSuppressed();
+
+        assertThat(read[10].getSuppressed()).containsExactly(Arrays.copyOf(read, 10));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"store.sql.RedactedSqlError", "protocol.store.MisconfiguredStoreException"})
+    void internalExceptionOutsideARejection_isReadByAnOlderClient(String name) throws Exception {
+        Throwable internal = (Throwable) sampleOf(current.loadClass(INTERNAL + name));
+
+        assertThat((Throwable) sentTo(released, new IllegalStateException(internal)))
+                .cause()
+                .hasMessage(internal.toString());
+    }
+
+    /** Returns the values of the serialized fields that the library declares. */
+    private static List<Object> fieldsOf(Throwable rejection) throws ReflectiveOperationException {
+        List<Object> values = new ArrayList<>();
+        for (Class<?> type = rejection.getClass(); type != RuntimeException.class; type = type.getSuperclass()) {
+            for (ObjectStreamField serial : ObjectStreamClass.lookup(type).getFields()) {
+                Field field = type.getDeclaredField(serial.getName());
+                field.setAccessible(true);
+                values.add(field.get(rejection));
+            }
+        }
+        return values;
     }
 
     private static void assertIsRead(Class<?> causeType, ClassLoader client) throws Exception {

@@ -7,7 +7,6 @@ import java.util.Optional;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.internal.support.settings.Problem;
-import io.idempotent.internal.support.types.RemoteCause;
 
 /** Reports that a store is unavailable because of its configuration, so that retrying cannot help. */
 public final class MisconfiguredStoreException extends IllegalStateException {
@@ -29,7 +28,10 @@ public final class MisconfiguredStoreException extends IllegalStateException {
                         Refusal.INVALID_OPERATION, operation, String.valueOf(cause.getMessage()), null));
     }
 
+    /** A failed check of a transaction can take this exception outside a rejection to a client that lacks its class. */
     private Object writeReplace() {
-        return RemoteCause.of(this);
+        Exception plain = new Exception(toString());
+        plain.setStackTrace(getStackTrace());
+        return plain;
     }
 }

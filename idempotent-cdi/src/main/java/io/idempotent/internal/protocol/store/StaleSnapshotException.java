@@ -4,7 +4,6 @@ package io.idempotent.internal.protocol.store;
 
 import java.util.Optional;
 
-import io.idempotent.internal.support.types.RemoteCause;
 import io.idempotent.spi.Acquisition;
 import org.jspecify.annotations.Nullable;
 
@@ -51,9 +50,5 @@ public final class StaleSnapshotException extends RuntimeException {
     /** Returns whether the reply reports a stale snapshot, and the caller's transaction can still commit. */
     public static boolean isSurvived(Acquisition reply) {
         return in(reply).filter(stale -> stale.leavesTransactionUsable).isPresent();
-    }
-
-    private Object writeReplace() {
-        return RemoteCause.of(this);
     }
 }

@@ -4,8 +4,6 @@ package io.idempotent.internal.store.sql;
 
 import java.sql.SQLException;
 
-import io.idempotent.internal.support.types.RemoteCause;
-
 /** Reports that the insert of a claim met a lock, although no call holds the key. */
 public final class GapLockException extends SQLException {
     private static final long serialVersionUID = 1L;
@@ -13,9 +11,5 @@ public final class GapLockException extends SQLException {
     public GapLockException() {
         super("A transaction that met a duplicate of another key still holds a gap lock on this one, or a lock has just"
                 + " ended. Retry. At READ COMMITTED this is rare");
-    }
-
-    private Object writeReplace() {
-        return RemoteCause.of(this);
     }
 }

@@ -12,8 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-import io.idempotent.internal.support.types.RemoteCause;
-
 /**
  * Replaces a database error whose message could contain data. Databases and triggers quote the values of a row or a
  * statement in almost any kind of error, and no message of the library may contain a key. The replacement has the stack
@@ -104,7 +102,10 @@ public final class RedactedSqlError extends Exception {
         return below;
     }
 
+    /** A failed check of a transaction can take this exception outside a rejection to a client that lacks its class. */
     private Object writeReplace() {
-        return RemoteCause.of(this);
+        Exception plain = new Exception(toString());
+        plain.setStackTrace(getStackTrace());
+        return plain;
     }
 }
