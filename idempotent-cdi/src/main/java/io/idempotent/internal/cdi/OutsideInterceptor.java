@@ -5,8 +5,7 @@ package io.idempotent.internal.cdi;
 import java.io.Serializable;
 import java.lang.reflect.Method;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Callable;
 
 import jakarta.annotation.Priority;
 import jakarta.inject.Inject;
@@ -18,26 +17,19 @@ import jakarta.interceptor.InvocationContext;
 import io.idempotent.Durability;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Idempotent;
+import io.idempotent.internal.cdi.RequestState.Offer;
 import io.idempotent.internal.cdi.check.BeanMethod;
 import io.idempotent.internal.cdi.check.DeploymentChecks;
 import io.idempotent.internal.cdi.runtime.Bootstrap;
-import io.idempotent.internal.cdi.runtime.CallFactory;
-import io.idempotent.internal.protocol.call.AsyncDriver;
 import io.idempotent.internal.protocol.call.CallDriver.Caller;
 import io.idempotent.internal.protocol.call.CallDriver.Invocation;
-import io.idempotent.internal.protocol.call.Drivers;
 import io.idempotent.internal.protocol.call.HttpDriver;
+import io.idempotent.internal.protocol.call.KeylessRollback;
 import io.idempotent.internal.protocol.call.RequestAttempt;
-import io.idempotent.internal.protocol.call.Resumption;
 import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.store.datasource.tenant.TenantCheck;
-import io.idempotent.internal.support.platform.CallersLoop;
 import io.idempotent.internal.support.platform.EjbContainer;
-import io.idempotent.internal.support.platform.Mutiny;
-import io.idempotent.internal.support.platform.ReactiveTransactions;
-import io.idempotent.internal.support.platform.Unis;
-import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.timer.Schedulers;
 import io.idempotent.internal.value.outcome.ResponseResults;
 import io.idempotent.spi.ServedRequest;
@@ -47,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * The entry point for calls of idempotent methods. It acquires the key and begins an attempt, or replays or rejects a
  * duplicate. It runs outside {@code @Transactional} (PLATFORM_BEFORE + 200) and MicroProfile Fault Tolerance, so that
  * one attempt covers all retries, and so that it sees how the method's transaction has ended.
+ *
+ * <p>This class only chooses the flow of a call. A driver then runs the protocol, and calls the method if it is to run.
  */
 @Idempotent
 @Interceptor
@@ -94,74 +88,155 @@ public class OutsideInterceptor implements Serializable {
         Object target = invocation.getTarget();
         Method method = invocation.getMethod();
         Class<?> beanClass = target == null ? method.getDeclaringClass() : target.getClass();
-        if (runtime.library().ifStarted().isEmpty()
-                && CallersLoop.current().isPresent()
-                && (Mutiny.returnsUni(method) || method.getReturnType() == CompletionStage.class)) {
-            return afterStart(invocation, beanClass);
+        if (runtime.library().ifStarted().isEmpty() && AsyncAdapters.isAsyncOnEventLoop(method)) {
+            return AsyncAdapters.runAfterStart(
+                    invocation, () -> runtime.library().startedFor(method, beanClass), () -> intercept(invocation));
         }
         Bootstrap library = runtime.library().startedFor(method, beanClass);
         Operation operation = library.operations().of(method, beanClass);
+        Callable<@Nullable Object> flow = () -> chooseAndRunFlow(library, operation, invocation);
         try {
             return library.boundaries()
-                    .<@Nullable Object>runSeparated(
-                            operation.warnings(), operation.transaction(), () -> call(library, operation, invocation));
+                    .<@Nullable Object>runSeparated(operation.warnings(), operation.transaction(), flow);
         } catch (IdempotencyException rejection) {
-            if (Mutiny.returnsUni(method)) {
-                return Unis.failed(rejection);
-            }
-            if (operation.isAsync()) {
-                CompletionStage<?> rejected = CompletableFuture.failedFuture(rejection);
-                return rejected;
-            }
-            throw rejection;
+            return AsyncAdapters.deliverRejection(method, operation, rejection);
         }
     }
 
-    /**
-     * Continues an asynchronous call once the library has started, without blocking the event loop. Quarkus makes such
-     * calls, because it starts its scheduler before the library.
-     */
-    private @Nullable Object afterStart(InvocationContext invocation, Class<?> beanClass) throws Exception {
-        Schedulers.rememberCaller(invocation);
-        CallersLoop loop = CallersLoop.current().orElseThrow();
-        return forCaller(
-                invocation,
-                none -> intercept(invocation),
-                rest -> AsyncDriver.fromEventLoop(loop, () -> {
-                    runtime.library().startedFor(invocation.getMethod(), beanClass);
-                    return () -> rest.proceed(Optional.empty());
-                }));
-    }
-
-    private @Nullable Object call(Bootstrap library, Operation operation, InvocationContext invocation)
+    private @Nullable Object chooseAndRunFlow(Bootstrap library, Operation operation, InvocationContext invocation)
             throws Exception {
-        Drivers drivers = library.drivers();
-        Invocation rest = attempt -> InvocationState.proceed(this::services, invocation, attempt, operation.isAsync());
+        Method method = invocation.getMethod();
         if (!operation.definition().isForRequests()) {
-            return byArguments(library, operation, invocation, rest);
+            return runWithKeyFromArguments(library, operation, invocation);
         }
-        if (RequestState.isKeylessJavaCall(state, operation, invocation.getMethod(), drivers.innermost())) {
-            drivers.http()
-                    .withoutKey(
-                            operation.name(),
-                            library.callFactory().tenantCheck().current());
-            return withoutKey(drivers.http(), operation, invocation, false);
+        if (RequestState.isKeylessJavaCall(
+                state, operation, method, library.drivers().innermost())) {
+            return runJavaCallWithoutKey(library, operation, invocation);
         }
-        Optional<RequestAttempt> request = RequestState.joinAttempt(state, operation, invocation.getMethod());
-        if (request.isEmpty()) {
-            return RequestState.isKeyOptional(operation, invocation.getMethod())
-                    ? withoutKey(drivers.http(), operation, invocation, true)
-                    : rest.proceed(Optional.empty());
+        Optional<RequestAttempt> attempt = RequestState.joinAttempt(state, operation, method);
+        if (attempt.isPresent()) {
+            return runWithKeyFromRequest(library, operation, attempt.get(), invocation);
         }
-        return request.get().respondsLater() && !operation.isAsync()
-                ? suspended(drivers.http(), request.get(), invocation)
-                : forRequest(invocation, rest, adapted -> drivers.http().run(request.get(), adapted));
+        if (RequestState.isKeyOptional(operation, method)) {
+            return runRequestWithoutKey(library, operation, invocation);
+        }
+        // The call needs no key. It may be a GET, for example, in a class that is annotated as a whole.
+        return restOfChain(operation, invocation).proceed(Optional.empty());
     }
 
-    private @Nullable Object withoutKey(
-            HttpDriver http, Operation operation, InvocationContext invocation, boolean isRequest) throws Exception {
-        return InvocationState.proceedWithoutKey(
-                this::services, invocation, http.keyless(operation, caller(operation, invocation), isRequest));
+    /** Reads the key from the method's arguments, and begins an attempt unless the call is a duplicate. */
+    private @Nullable Object runWithKeyFromArguments(
+            Bootstrap library, Operation operation, InvocationContext invocation) throws Exception {
+        Offer offer = takeOfferedRequest(library, invocation.getMethod());
+        if (offer != null && lastsUntilResponse(operation, offer)) {
+            return runUntilResponse(library, operation, offer, invocation);
+        }
+        Operation adapted = offer == null ? operation : adaptToRequest(operation, offer);
+        Call call = createCall(library, adapted, invocation);
+        Caller caller = classifyCaller(operation, invocation);
+        if (library.drivers().sync().claimsInOwnTransaction(operation)) {
+            // The method's transaction has not begun yet, so InsideInterceptor claims the key.
+            return InvocationState.proceedToClaim(this::services, invocation, call);
+        }
+        return AsyncAdapters.runForCaller(library, call, caller, invocation, restOfChain(operation, invocation));
+    }
+
+    /** Begins an attempt that stores the response of the HTTP request, and so ends only when that response is known. */
+    private @Nullable Object runUntilResponse(
+            Bootstrap library, Operation operation, Offer offer, InvocationContext invocation) throws Exception {
+        ServedRequest request = offer.request();
+        Operation adapted = operation.withResponseFormat(request.format());
+        Call call = library.callFactory().call(adapted, invocation.getParameters());
+        HttpDriver http = library.drivers().http();
+        return AsyncAdapters.runForRequest(
+                invocation,
+                restOfChain(operation, invocation),
+                rest -> http.call(call, request, offer.caller(), state::begun, rest));
+    }
+
+    /** Continues the attempt that the JAX-RS filter has begun with the key in the request's header. */
+    private @Nullable Object runWithKeyFromRequest(
+            Bootstrap library, Operation operation, RequestAttempt attempt, InvocationContext invocation)
+            throws Exception {
+        HttpDriver http = library.drivers().http();
+        if (attempt.respondsLater() && !operation.isAsync()) {
+            Invocation asyncRest =
+                    begun -> InvocationState.proceed(this::services, invocation, begun, /* isAsync= */ true);
+            return AsyncAdapters.runSuspended(http, attempt, invocation, asyncRest);
+        }
+        return AsyncAdapters.runForRequest(
+                invocation, restOfChain(operation, invocation), rest -> http.run(attempt, rest));
+    }
+
+    /** Runs a method with an optional header key that Java code has called. Only the rollback rules apply. */
+    private @Nullable Object runJavaCallWithoutKey(Bootstrap library, Operation operation, InvocationContext invocation)
+            throws Exception {
+        HttpDriver http = library.drivers().http();
+        http.withoutKey(operation.name(), library.callFactory().tenantCheck().current());
+        Caller caller = classifyCaller(operation, invocation);
+        KeylessRollback rules = http.keyless(operation, caller, /* isRequest= */ false);
+        return InvocationState.proceedWithoutKey(this::services, invocation, rules);
+    }
+
+    /** Runs the method for a request that has omitted its optional key. Only the rollback rules apply. */
+    private @Nullable Object runRequestWithoutKey(Bootstrap library, Operation operation, InvocationContext invocation)
+            throws Exception {
+        Caller caller = classifyCaller(operation, invocation);
+        KeylessRollback rules = library.drivers().http().keyless(operation, caller, /* isRequest= */ true);
+        return InvocationState.proceedWithoutKey(this::services, invocation, rules);
+    }
+
+    /** Returns the HTTP request that the method serves as a resource method, or null if there is none. */
+    private @Nullable Offer takeOfferedRequest(Bootstrap library, Method method) {
+        if (!library.operations().isOffered(method)) {
+            return null;
+        }
+        return RequestState.takeOffer(state, method).orElse(null);
+    }
+
+    private static boolean lastsUntilResponse(Operation operation, Offer offer) {
+        // A claim ends with its transaction, so it cannot last until the response is known.
+        return storesResponses(operation)
+                && offer.isOpen()
+                && operation.definition().durability() != Durability.CLAIMED;
+    }
+
+    private static boolean storesResponses(Operation operation) {
+        return operation.outcomes().responseFormat().isPresent();
+    }
+
+    private static Operation adaptToRequest(Operation operation, Offer offer) {
+        if (offer.isOpen()) {
+            return operation.serving(offer.request());
+        }
+        if (storesResponses(operation)) {
+            // An earlier call has taken the request, so the response that this call returns is only its result.
+            return operation.withResponseFormat(
+                    new ResponseResults(offer.request().format(), Integer.MAX_VALUE));
+        }
+        return operation;
+    }
+
+    private Call createCall(Bootstrap library, Operation operation, InvocationContext invocation) {
+        Call call = library.callFactory().call(operation, invocation.getParameters());
+        if (operation.definition().hasPeriod()) {
+            return call.on(Schedulers.of(invocation, runtime.lookup()));
+        }
+        return call;
+    }
+
+    /** An EJB container begins a method's transaction before any interceptor, where it looks like the caller's. */
+    private static Caller classifyCaller(Operation operation, InvocationContext invocation) {
+        boolean isTimer = invocation.getTimer() != null;
+        if (isTimer || (operation.rules().asksEjbContainer() && EjbContainer.beganTransaction())) {
+            return Caller.WITHOUT_TRANSACTION;
+        }
+        return Caller.UNKNOWN;
+    }
+
+    /** Returns the remaining interceptors and the method, for a driver to call. */
+    private Invocation restOfChain(Operation operation, InvocationContext invocation) {
+        return attempt -> InvocationState.proceed(this::services, invocation, attempt, operation.isAsync());
     }
 
     private InvocationState.Services services() {
@@ -169,135 +244,5 @@ public class OutsideInterceptor implements Serializable {
         TenantCheck tenantCheck = library.callFactory().tenantCheck();
         return new InvocationState.Services(
                 library.drivers(), tenantCheck, () -> runtime.lookup().isInServer());
-    }
-
-    private static Caller caller(Operation operation, InvocationContext invocation) {
-        return invocation.getTimer() != null
-                        || (operation.rules().asksEjbContainer() && EjbContainer.beganTransaction())
-                ? Caller.WITHOUT_TRANSACTION
-                : Caller.UNKNOWN;
-    }
-
-    /**
-     * Passes an invocation to the driver that runs the idempotent call. A driver handles only {@code CompletionStage},
-     * so {@link #subscribingTo} adapts a method that returns a {@code Uni}.
-     */
-    @FunctionalInterface
-    private interface Driving {
-        @Nullable
-        Object drive(Invocation invocation) throws Exception;
-
-        default Unis.Start subscribingTo(Invocation rest) {
-            return subscribing -> drive(attempt -> subscribing.apply(() -> rest.proceed(attempt)));
-        }
-    }
-
-    /**
-     * Runs the call that serves an HTTP request. If the method returns a {@code Uni}, the call runs once, no matter how
-     * often that {@code Uni} is subscribed to, because a request has only one attempt.
-     */
-    private static @Nullable Object forRequest(InvocationContext invocation, Invocation rest, Driving driving)
-            throws Exception {
-        return Mutiny.returnsUni(invocation.getMethod())
-                ? Unis.eager(driving.subscribingTo(rest))
-                : driving.drive(rest);
-    }
-
-    /**
-     * Runs a call whose attempt is not tied to an HTTP request. If the method returns a {@code Uni}, each subscription
-     * to it is a separate idempotent call.
-     */
-    private static @Nullable Object forCaller(InvocationContext invocation, Invocation rest, Driving driving)
-            throws Exception {
-        return Mutiny.returnsUni(invocation.getMethod()) ? Unis.lazy(driving.subscribingTo(rest)) : driving.drive(rest);
-    }
-
-    private @Nullable Object byArguments(
-            Bootstrap library, Operation operation, InvocationContext invocation, Invocation rest) throws Exception {
-        Drivers drivers = library.drivers();
-        CallFactory callFactory = library.callFactory();
-        Optional<RequestState.Offer> offer = library.operations().isOffered(invocation.getMethod())
-                ? RequestState.takeOffer(state, invocation.getMethod())
-                : Optional.empty();
-        boolean storesResponses = operation.outcomes().responseFormat().isPresent();
-        // If this call serves an HTTP request and stores its response, the attempt lasts until the response is known.
-        // That is impossible with durability = CLAIMED, because a claim ends with its transaction.
-        if (storesResponses
-                && offer.filter(RequestState.Offer::isOpen).isPresent()
-                && operation.definition().durability() != Durability.CLAIMED) {
-            ServedRequest request = offer.get().request();
-            Call call = callFactory.call(operation.withResponseFormat(request.format()), invocation.getParameters());
-            return forRequest(
-                    invocation,
-                    rest,
-                    adapted -> drivers.http().call(call, request, offer.get().caller(), state::begun, adapted));
-        }
-        Operation rendered = offer.filter(served -> served.isOpen() || storesResponses)
-                .map(served -> served.isOpen()
-                        ? operation.serving(served.request())
-                        : operation.withResponseFormat(
-                                new ResponseResults(served.request().format(), Integer.MAX_VALUE)))
-                .orElse(operation);
-        Call call = scheduled(callFactory.call(rendered, invocation.getParameters()), invocation);
-        Caller caller = caller(operation, invocation);
-        return drivers.sync().claimsInOwnTransaction(operation)
-                ? InvocationState.proceedToClaim(this::services, invocation, call)
-                : forCaller(invocation, rest, adapted -> {
-                    if (Mutiny.returnsUni(invocation.getMethod())) {
-                        // The Uni may be subscribed to under another tenant than the one in the key. Check that now:
-                        // the usual check runs just before the method, so a replay would skip it and give the result to
-                        // the wrong tenant.
-                        callFactory.tenantCheck().requireSame(call);
-                    }
-                    warnOfReactiveTransaction(operation);
-                    return drivers.of(operation).call(call, caller, attempt -> {
-                        if (operation.isAsync()) {
-                            callFactory.tenantCheck().checkStillSet(call);
-                        }
-                        return adapted.proceed(attempt);
-                    });
-                });
-    }
-
-    private Call scheduled(Call call, InvocationContext invocation) {
-        return call.operation().definition().hasPeriod() ? call.on(Schedulers.of(invocation, runtime.lookup())) : call;
-    }
-
-    private static void warnOfReactiveTransaction(Operation operation) {
-        if (operation.isAsync() && ReactiveTransactions.isOpen()) {
-            operation
-                    .warnings()
-                    .once(
-                            Message.REACTIVE_TRANSACTION,
-                            "is called in a reactive transaction, and is recorded as done before that commits. After a"
-                                    + " rollback its changes are lost, and a retry does not run. Move @Idempotent to"
-                                    + " the method that begins the transaction, and keep the operation's name and key");
-        }
-    }
-
-    /** Runs a resource method that returns {@code void} and responds through an {@code AsyncResponse} argument. */
-    private @Nullable Object suspended(HttpDriver http, RequestAttempt request, InvocationContext invocation)
-            throws Exception {
-        CompletableFuture<@Nullable Object> given = new CompletableFuture<>();
-        CompletableFuture<@Nullable Object> recorded = new CompletableFuture<>();
-        invocation.setParameters(request.format().watched(invocation.getParameters(), given, recorded));
-        CompletableFuture<@Nullable Object> returned = new CompletableFuture<>();
-        CompletionStage<@Nullable Object> response = new Resumption(request, returned, recorded).after(given);
-        try {
-            http.runSuspended(
-                            request,
-                            attempt -> InvocationState.proceed(this::services, invocation, attempt, true),
-                            response)
-                    .whenComplete((value, failure) -> {
-                        if (failure == null) {
-                            recorded.complete(value);
-                        } else {
-                            recorded.completeExceptionally(failure);
-                        }
-                    });
-        } finally {
-            returned.complete(null);
-        }
-        return null;
     }
 }

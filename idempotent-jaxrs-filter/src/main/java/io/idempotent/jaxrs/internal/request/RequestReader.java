@@ -23,6 +23,7 @@ import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.jaxrs.internal.platform.BodyTooLargeException;
 import io.idempotent.jaxrs.internal.replay.Resource;
 import io.idempotent.jaxrs.internal.token.Tokens;
+import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.KeyedOperation;
 import io.idempotent.spi.KeyedRequest;
 
@@ -53,6 +54,9 @@ public class RequestReader {
      */
     public record BufferedRequest(KeyedRequest request, SpooledBody body) {}
 
+    /** The fingerprint to store, and those that the record may have if older rules applied to the first request. */
+    private record Fingerprints(Fingerprint current, OlderFingerprints older) {}
+
     /**
      * Reads the key and the body of a request, and computes its fingerprint. It throws an exception that rejects the
      * request if, for example, the key is invalid or the body is too large.
@@ -77,37 +81,19 @@ public class RequestReader {
         }
         KeyHeader keyHeader = new KeyHeader(header, operation.name());
         String key = source.needsQuotes() ? keyHeader.quotedKey(lines) : keyHeader.key(lines);
-        Optional<Principal> authenticated =
-                Optional.ofNullable(request.getSecurityContext()).map(SecurityContext::getUserPrincipal);
-        String sender = bridge.orElseThrow().sender(operation.name(), authenticated);
-        Optional<Tokens.Usable> token = operation.type() == KeyType.TOKEN
-                ? Optional.of(tokens.orElseThrow().verify(key, sender, operation.name()))
-                : Optional.empty();
+        String sender = identifySender(request, operation);
+        Optional<Tokens.Usable> token = verifyIfToken(key, sender, operation);
         try {
             SpooledBody body = readBody(request, resource, operation);
-            long limit = bridge.orElseThrow().settings().maxRequestBody();
-            RequestFingerprint fingerprint = computeFingerprint(
-                    request, operation, new RequestContent(request, limit, rules.ignoredBodyFields()), body);
-            return Optional.of(new BufferedRequest(
-                    new KeyedRequest(
-                            token.map(Tokens.Usable::key).orElse(key),
-                            sender,
-                            fingerprint.with(rules.compared()),
-                            token.map(Tokens.Usable::until),
-                            token.map(Tokens.Usable::retention).orElse(Duration.ZERO),
-                            new OlderFingerprints(
-                                    request,
-                                    operation,
-                                    body,
-                                    new EarlierRules(
-                                            rules,
-                                            fingerprint,
-                                            () -> RequestFingerprint.of(
-                                                    request,
-                                                    operation,
-                                                    new RequestContent(request, limit, Set.of()),
-                                                    body)))),
-                    body));
+            Fingerprints fingerprints = computeFingerprints(request, operation, rules, body);
+            KeyedRequest keyed = new KeyedRequest(
+                    token.map(Tokens.Usable::key).orElse(key),
+                    sender,
+                    fingerprints.current(),
+                    token.map(Tokens.Usable::until),
+                    token.map(Tokens.Usable::retention).orElse(Duration.ZERO),
+                    fingerprints.older());
+            return Optional.of(new BufferedRequest(keyed, body));
         } catch (BodyTooLargeException stopped) {
             throw tooLarge(operation);
         } catch (SpooledBody.IncompleteException brokenOff) {
@@ -115,6 +101,19 @@ public class RequestReader {
         } catch (IOException fullDisk) {
             throw new StoreUnavailableException(operation.name(), Duration.ofSeconds(1), fullDisk);
         }
+    }
+
+    private String identifySender(ContainerRequestContext request, KeyedOperation operation) {
+        Optional<Principal> authenticated =
+                Optional.ofNullable(request.getSecurityContext()).map(SecurityContext::getUserPrincipal);
+        return bridge.orElseThrow().sender(operation.name(), authenticated);
+    }
+
+    private Optional<Tokens.Usable> verifyIfToken(String key, String sender, KeyedOperation operation) {
+        if (operation.type() != KeyType.TOKEN) {
+            return Optional.empty();
+        }
+        return Optional.of(tokens.orElseThrow().verify(key, sender, operation.name()));
     }
 
     private SpooledBody readBody(ContainerRequestContext request, Resource resource, KeyedOperation operation)
@@ -139,7 +138,21 @@ public class RequestReader {
         }
     }
 
-    private static RequestFingerprint computeFingerprint(
+    private Fingerprints computeFingerprints(
+            ContainerRequestContext request, KeyedOperation operation, ComparisonRules rules, SpooledBody body)
+            throws IOException {
+        long limit = bridge.orElseThrow().settings().maxRequestBody();
+        RequestContent content = new RequestContent(request, limit, rules.ignoredBodyFields());
+        RequestFingerprint fingerprint = digestOrCloseBody(request, operation, content, body);
+        Fingerprint current = fingerprint.with(rules.compared());
+        EarlierRules earlierRules = new EarlierRules(
+                rules,
+                fingerprint,
+                () -> RequestFingerprint.of(request, operation, new RequestContent(request, limit, Set.of()), body));
+        return new Fingerprints(current, new OlderFingerprints(request, operation, body, earlierRules));
+    }
+
+    private static RequestFingerprint digestOrCloseBody(
             ContainerRequestContext request, KeyedOperation operation, RequestContent content, SpooledBody body)
             throws IOException {
         boolean isRead = false;
