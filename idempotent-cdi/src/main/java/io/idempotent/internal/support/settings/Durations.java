@@ -78,6 +78,11 @@ public final class Durations {
         return one.compareTo(other) > 0 ? one : other;
     }
 
+    /** Returns the shorter of two durations. */
+    public static Duration shorter(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
+    }
+
     /** Formats a measured time, for example as {@code 13d 23h 59m}. A time below ten seconds keeps its milliseconds. */
     public static String readable(Duration time) {
         if (time.toSeconds() < 10) {
