@@ -35,7 +35,7 @@ import io.idempotent.internal.cdi.check.BeanMethod;
 import io.idempotent.internal.cdi.check.Components;
 import io.idempotent.internal.cdi.check.EnabledInterceptor;
 import io.idempotent.internal.cdi.check.InterceptionCheck;
-import io.idempotent.internal.cdi.runtime.Bootstrap;
+import io.idempotent.internal.cdi.runtime.StartupErrors;
 import io.idempotent.internal.tx.ContainerTransactions;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +95,7 @@ public class Discovery implements Extension {
             // The library's classes were discovered, but from another class loader: a WAR has its own copy of the
             // library. Fail deployment for its idempotent beans, because the container would mix up the proxy classes
             // of the two copies.
-            Bootstrap.failDeployment(discovered.stream()
+            StartupErrors.failDeployment(discovered.stream()
                     .filter(type -> !BeanClassCheck.idempotentMethods(type).isEmpty())
                     .map(InterceptionCheck::secondCopy)
                     .toList());

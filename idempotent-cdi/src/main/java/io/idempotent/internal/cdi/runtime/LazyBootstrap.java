@@ -61,11 +61,12 @@ public final class LazyBootstrap {
 
     public Bootstrap started() {
         Bootstrap known = started;
-        return known != null
-                ? known
-                : startOnce()
-                        .orElseThrow(
-                                () -> Bootstrap.noStore(application().modules()).refusal("startup"));
+        if (known != null) {
+            return known;
+        }
+        return startOnce()
+                .orElseThrow(
+                        () -> StartupErrors.noStore(application().modules()).refusal("startup"));
     }
 
     /**
@@ -74,16 +75,21 @@ public final class LazyBootstrap {
      */
     public Bootstrap startedFor(Method method, Class<?> beanClass) {
         Bootstrap known = started;
-        return known != null
-                ? known
-                : started(DatasourceDeclarations.of(new BeanMethod(method, beanClass))
-                        .isPresent());
+        if (known != null) {
+            return known;
+        }
+        boolean namesDatasource =
+                DatasourceDeclarations.of(new BeanMethod(method, beanClass)).isPresent();
+        return started(namesDatasource);
     }
 
     /** Returns the library. For an operation that names a datasource, it starts even without a configured store. */
     public Bootstrap started(boolean namesDatasource) {
         if (started == null && namesDatasource && startOnce().isEmpty()) {
-            startOnce(true).filter(any -> hasApplicationStarted).ifPresent(Bootstrap::applicationStarted);
+            Optional<Bootstrap> late = startOnce(true);
+            if (late.isPresent() && hasApplicationStarted) {
+                late.get().applicationStarted();
+            }
         }
         return started();
     }
@@ -101,7 +107,7 @@ public final class LazyBootstrap {
             DeployedApplication application = application();
             started = Modules.in(
                             application.configuredModule(),
-                            () -> Bootstrap.start(application, entryPoints.get(), isNeeded))
+                            () -> LibraryStarter.start(application, entryPoints.get(), isNeeded))
                     .orElse(null);
             isUnused = started == null;
             // Quarkus configures the resource methods before all of its config sources are available.

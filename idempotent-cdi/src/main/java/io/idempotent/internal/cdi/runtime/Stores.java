@@ -129,9 +129,10 @@ public final class Stores {
         volatileStore = memory.map(IdempotencyStore.class::cast)
                 .or(() -> settings.hasCustomStore() ? Optional.empty() : server.bean(IdempotencyStore.class))
                 .or(this::redis);
-        volatileBeanCheck = volatileStore
-                .filter(store -> !wantsDatabase && server.has(IdempotencyStore.class))
-                .map(bean -> new VolatileBeanCheck(bean, transactions));
+        boolean usesOnlyStoreBean = volatileStore.isPresent() && !wantsDatabase && server.has(IdempotencyStore.class);
+        volatileBeanCheck = usesOnlyStoreBean
+                ? Optional.of(new VolatileBeanCheck(volatileStore.get(), transactions))
+                : Optional.empty();
     }
 
     /** Returns the datasources that the methods name. An operation that cannot use its datasource is a problem. */
@@ -168,9 +169,11 @@ public final class Stores {
 
     /** Returns the datasource of an operation, unless it uses {@code idempotent.datasource} or no database. */
     private Optional<DatasourceName> findNamedBy(Definition definition) {
+        if (settings.store() != Settings.StoreMode.AUTO || sharesTestDatabase) {
+            return Optional.empty();
+        }
         return definition
                 .datasource()
-                .filter(any -> settings.store() == Settings.StoreMode.AUTO && !sharesTestDatabase)
                 .map(name -> DatasourceName.of(name, settings))
                 .filter(name -> !name.isDefault());
     }
@@ -285,7 +288,7 @@ public final class Stores {
                 .or(() -> custom)
                 .or(() -> volatileStore)
                 .orElseGet(() -> new DeferredStore(() -> {
-                    throw Bootstrap.noStore(List.of()).refusal("idempotent/token");
+                    throw StartupErrors.noStore(List.of()).refusal("idempotent/token");
                 }));
     }
 

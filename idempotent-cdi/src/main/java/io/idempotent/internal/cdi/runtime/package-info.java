@@ -3,8 +3,9 @@
 /**
  * Starts the library, wires its parts together, and shuts it down.
  *
- * <p>{@code LazyBootstrap} starts the library once, and {@code Bootstrap} creates its {@code Stores},
- * {@code Operations} and drivers. {@code CallFactory} creates each {@code Call} that a driver runs.
+ * <p>{@code LazyBootstrap} starts the library once, and {@code LibraryStarter} checks the deployment and creates the
+ * {@code Stores}, {@code Operations} and drivers. {@code Bootstrap} holds those components.
+ * {@code CallFactory} creates each {@code Call} that a driver runs.
  * {@code GracefulShutdown} waits for running calls and their HTTP requests while the application stops.
  *
  * <p>Internal: may change any day.

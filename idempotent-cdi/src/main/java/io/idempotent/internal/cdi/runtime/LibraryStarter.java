@@ -1,0 +1,284 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.cdi.runtime;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+import io.idempotent.DocumentNumbersUnavailableException;
+import io.idempotent.IdempotencyRecords;
+import io.idempotent.StoreUnavailableException;
+import io.idempotent.internal.cdi.check.BeanMethod;
+import io.idempotent.internal.cdi.check.DatasourceCheck;
+import io.idempotent.internal.cdi.check.DefinitionCheck;
+import io.idempotent.internal.cdi.check.DeployedApplication;
+import io.idempotent.internal.cdi.check.OverrideCheck;
+import io.idempotent.internal.cdi.check.TenantResolverCheck;
+import io.idempotent.internal.cdi.lookup.CdiLookup;
+import io.idempotent.internal.monitoring.ActivityLog;
+import io.idempotent.internal.monitoring.Telemetry;
+import io.idempotent.internal.protocol.attempt.EventPublisher;
+import io.idempotent.internal.protocol.attempt.Renewals;
+import io.idempotent.internal.protocol.call.Drivers;
+import io.idempotent.internal.protocol.call.Waiters;
+import io.idempotent.internal.protocol.reconcile.ReconciliationJob;
+import io.idempotent.internal.store.datasource.DatabasePerTenant;
+import io.idempotent.internal.store.datasource.Databases;
+import io.idempotent.internal.store.datasource.DatasourceRecords;
+import io.idempotent.internal.store.datasource.DatasourceStatus;
+import io.idempotent.internal.store.datasource.Datasources;
+import io.idempotent.internal.store.memory.MemoryStore;
+import io.idempotent.internal.support.background.Background;
+import io.idempotent.internal.support.background.DaemonThreads;
+import io.idempotent.internal.support.platform.NamingContext;
+import io.idempotent.internal.support.platform.PlatformCheck;
+import io.idempotent.internal.support.platform.Quarkus;
+import io.idempotent.internal.support.platform.RequestThreads;
+import io.idempotent.internal.support.settings.ByteOrderMarks;
+import io.idempotent.internal.support.settings.EncryptionKeys;
+import io.idempotent.internal.support.settings.Findings;
+import io.idempotent.internal.support.settings.Message;
+import io.idempotent.internal.support.settings.OlderLevel;
+import io.idempotent.internal.support.settings.Problem;
+import io.idempotent.internal.support.settings.Settings;
+import io.idempotent.internal.support.settings.SettingsReader;
+import io.idempotent.internal.support.settings.UndefinedVariables;
+import io.idempotent.internal.support.settings.Warnings;
+import io.idempotent.internal.tx.CallingComponent;
+import io.idempotent.internal.tx.ServerTransactions;
+import io.idempotent.spi.Bytes;
+import io.idempotent.spi.ResultCodec;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
+
+/** Checks a deployment and starts the library for it, or fails the deployment. An instance serves one start. */
+final class LibraryStarter {
+    private final DeployedApplication application;
+    private final CdiLookup server;
+    private final EntryPoints entryPoints;
+    private final Settings settings;
+    private final Findings findings;
+    private final List<Problem> problems;
+
+    /** The resources that have been opened so far, in the order in which they must be closed. */
+    private final List<AutoCloseable> resources = new ArrayList<>();
+
+    private LibraryStarter(DeployedApplication application, EntryPoints entryPoints, Settings settings) {
+        this.application = application;
+        this.server = application.server();
+        this.entryPoints = entryPoints;
+        this.settings = settings;
+        this.findings = new Findings(settings);
+        this.problems = new ArrayList<>(settings.problems());
+    }
+
+    /**
+     * Starts the library. Returns empty if the application does not use the library yet: no method is annotated, and no
+     * store is configured.
+     *
+     * @param isNeeded whether to start even then, because an operation that was unknown at startup names a datasource
+     */
+    static Optional<Bootstrap> start(DeployedApplication application, EntryPoints entryPoints, boolean isNeeded) {
+        Config config = ConfigProvider.getConfig();
+        warnOfIneffectiveSettings(config);
+        LibraryStarter starter = new LibraryStarter(application, entryPoints, SettingsReader.read(config));
+        try {
+            return starter.checkAndStart(isNeeded);
+        } catch (RuntimeException | Error failed) {
+            Bootstrap.close(starter.resources);
+            throw failed;
+        }
+    }
+
+    private static void warnOfIneffectiveSettings(Config config) {
+        ByteOrderMarks.warnings(config).forEach(Warnings::log);
+        UndefinedVariables.warnings(config).forEach(Warnings::log);
+        for (String name : SettingsReader.unknown(config)) {
+            Warnings.log(
+                    new Problem(
+                            Message.UNKNOWN_SETTING,
+                            name,
+                            "is not a setting of this version and has no effect; docs/reference/settings.md lists all settings."));
+        }
+    }
+
+    /**
+     * Checks the deployment, and creates all components. An invalid setting is replaced by its default for the checks,
+     * so that one failed deployment also reports all other problems.
+     */
+    private Optional<Bootstrap> checkAndStart(boolean isNeeded) {
+        checkEncryptionKeys();
+        List<BeanMethod> methods = application.idempotentMethods();
+        checkInterceptors(methods);
+        Stores stores = openStores(methods);
+        List<BeanMethod> inUse = application.withoutReplaced(methods, settings);
+        checkDeclarations(methods, inUse);
+        if (stores.isEmpty() && problems.isEmpty() && !isNeeded) {
+            if (methods.isEmpty()) {
+                return Optional.empty();
+            }
+            problems.add(StartupErrors.noStore(application.modules()));
+        }
+        checkPlatform();
+        StartupErrors.failDeployment(problems);
+        TenantResolverCheck.warning(server).ifPresent(findings::warn);
+        Optional<Telemetry> telemetry = MonitoringSetup.telemetry(server);
+        Operations operations = prepareOperations(stores, inUse, telemetry);
+        // A late start happens in a call, whose user the background work must not inherit.
+        NamingContext naming = isNeeded ? NamingContext.NONE : NamingContext.capture(server);
+        return Optional.of(startComponents(stores, operations, telemetry, naming));
+    }
+
+    private void checkEncryptionKeys() {
+        EncryptionKeys.emptySetting(ConfigProvider.getConfig())
+                .ifPresent(settings.encryption().rejectsEmpty() ? problems::add : Warnings::log);
+    }
+
+    private void checkInterceptors(List<BeanMethod> methods) {
+        // Skip this check on Quarkus if no bean has an idempotent method: Quarkus then removes the interceptors, and
+        // the builder API does not need them.
+        if (!Quarkus.isArc(server.container()) || application.hasBeanOf(methods)) {
+            problems.addAll(entryPoints.interceptorProblems().get());
+        }
+    }
+
+    private Stores openStores(List<BeanMethod> methods) {
+        Stores stores = new Stores(server, settings, methods, problems, resources);
+        if (stores.datasources().hasNamed() && settings.datasource().isEmpty()) {
+            problems.addAll(DatasourceCheck.withoutDefault(application));
+        }
+        return stores;
+    }
+
+    private void checkDeclarations(List<BeanMethod> methods, List<BeanMethod> inUse) {
+        problems.addAll(application.problems(inUse, settings, findings));
+        settings.deprecated().warnings().forEach(findings::warn);
+        OverrideCheck.findUnmatched(ConfigProvider.getConfig(), methods).forEach(findings::warn);
+    }
+
+    private void checkPlatform() {
+        PlatformCheck.run(application.modules());
+        if (server.bean(ResultCodec.class).isEmpty()) {
+            DefinitionCheck.withoutJson().ifPresent(problems::add);
+        }
+    }
+
+    private Operations prepareOperations(Stores stores, List<BeanMethod> inUse, Optional<Telemetry> telemetry) {
+        Supplier<Bytes> trace =
+                telemetry.<Supplier<Bytes>>map(found -> found::trace).orElse(Bytes::empty);
+        Operations operations = new Operations(settings, stores, application, trace, entryPoints.requestUser());
+        problems.addAll(operations.prepare(inUse));
+        StartupErrors.failDeployment(problems);
+        TenantResolverCheck.ofTokens(server, operations.byName().values()).ifPresent(findings::warn);
+        return operations;
+    }
+
+    /** Creates the components of a deployment that has passed its checks, and starts their background work. */
+    private Bootstrap startComponents(
+            Stores stores, Operations operations, Optional<Telemetry> telemetry, NamingContext naming) {
+        Renewals renewals = Renewals.started(System::nanoTime, DaemonThreads.of(server, "renewals"));
+        resources.add(0, renewals);
+        Optional<Databases> databases = stores.databases();
+        Background background = startBackground(databases, naming);
+
+        StartupReport report = reportStartup(stores, operations);
+
+        Datasources datasources = stores.datasources();
+        DatasourceStatus status = new DatasourceStatus(datasources, DaemonThreads.of(server, "datasources"));
+        IdempotencyRecords records = new DatasourceRecords(datasources, status);
+        MonitoringSetup monitors = new MonitoringSetup(server, settings, stores, operations, status, report, telemetry);
+        monitors.watchJobs(background, records);
+        EventPublisher events = monitors.events();
+
+        Optional<ReconciliationJob> reconciliation =
+                stores.memory().map(memory -> startReconciliation(memory, operations, events, background));
+        stores.factory().serve(operations.byName(), operations.reconciled(), events);
+        startDatasources(datasources, status, background);
+
+        Waiters waiting = createWaiters();
+        Drivers drivers = createDrivers(renewals, waiting, background, events);
+        monitors.publish(monitors.instruments(reconciliation, waiting, renewals, drivers), background, resources);
+        GracefulShutdown shutdown =
+                new GracefulShutdown(drivers.running(), settings.shutdownTimeout(), settings.shutdownAwaitsAllCalls());
+        resources.add(0, shutdown);
+        return new Bootstrap(
+                drivers,
+                operations,
+                new CallBoundaries(server),
+                new Secrets(stores.secrets(), LibraryStarter::pause),
+                stores,
+                databases.map(all -> series -> issueNumber(all, series)),
+                records,
+                report,
+                monitors.monitoring(),
+                monitors::registerMeters,
+                shutdown,
+                List.copyOf(resources));
+    }
+
+    private Background startBackground(Optional<Databases> databases, NamingContext naming) {
+        // Resources are closed in list order, so the background executor is closed before the lease renewals and the
+        // stores. Its tasks use the stores, and need their leases renewed until they end.
+        Background background = databases.orElse(null) instanceof DatabasePerTenant
+                ? Background.unbounded(server, naming)
+                : Background.of(server, naming);
+        resources.add(0, background);
+        return background;
+    }
+
+    private StartupReport reportStartup(Stores stores, Operations operations) {
+        StartupReport report = new StartupReport(application, settings, stores, operations);
+        CallingComponent.warning().ifPresent(findings::warn);
+        OlderLevel.notice(ConfigProvider.getConfig()).ifPresent(ActivityLog::olderLevel);
+        report.logWhenReady(findings);
+        return report;
+    }
+
+    private ReconciliationJob startReconciliation(
+            MemoryStore memory, Operations operations, EventPublisher events, Background background) {
+        ReconciliationJob job =
+                new ReconciliationJob(memory, operations.reconciled(), server::reconcile, events, settings.reconcile());
+        // Close the job before the background executor, so that no reconciler is called once that executor is closing.
+        resources.add(0, job);
+        job.startOn(background);
+        return job;
+    }
+
+    private void startDatasources(Datasources datasources, DatasourceStatus status, Background background) {
+        resources.addAll(0, List.of(datasources, status));
+        datasources.startOn(background);
+        status.startOn(background, settings.reconcile().interval());
+    }
+
+    private Waiters createWaiters() {
+        int maxCalls = settings.waiting().maxCalls().orElseGet(() -> RequestThreads.maxWaiting(server));
+        return new Waiters(maxCalls, LibraryStarter::pause, System::nanoTime);
+    }
+
+    private Drivers createDrivers(Renewals renewals, Waiters waiting, Background background, EventPublisher events) {
+        return new Drivers(
+                ServerTransactions.of(server),
+                renewals,
+                waiting,
+                background.ends(),
+                System::nanoTime,
+                events,
+                entryPoints.joinedCalls());
+    }
+
+    private static long issueNumber(Databases databases, String series) {
+        try {
+            return databases.current().numbers().next(series);
+        } catch (StoreUnavailableException unchecked) {
+            throw new DocumentNumbersUnavailableException(unchecked);
+        }
+    }
+
+    private static void pause(Duration length) {
+        LockSupport.parkNanos(length.toNanos());
+    }
+}
