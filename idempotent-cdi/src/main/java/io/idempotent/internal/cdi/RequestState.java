@@ -77,9 +77,12 @@ public class RequestState implements Handover {
     }
 
     synchronized Optional<Offer> take(Method called) {
-        Optional<Offer> found = offer.filter(any -> isServedBy(called));
-        found.ifPresent(taken -> offer = Optional.of(new Offer(taken.request(), taken.caller(), false)));
-        return found;
+        if (offer.isEmpty() || !isServedBy(called)) {
+            return Optional.empty();
+        }
+        Offer taken = offer.get();
+        offer = Optional.of(new Offer(taken.request(), taken.caller(), false));
+        return Optional.of(taken);
     }
 
     @Override
@@ -112,10 +115,11 @@ public class RequestState implements Handover {
     }
 
     synchronized Optional<RequestAttempt> join(Operation operation, Method called) {
-        return isServedBy(called)
-                        && (requestAttempt.isEmpty() || requestAttempt.get().join())
-                ? requestAttempt
-                : requireNoKey(operation, called);
+        if (isServedBy(called)
+                && (requestAttempt.isEmpty() || requestAttempt.get().join())) {
+            return requestAttempt;
+        }
+        return requireNoKey(operation, called);
     }
 
     /**

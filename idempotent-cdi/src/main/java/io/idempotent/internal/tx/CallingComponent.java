@@ -71,14 +71,15 @@ public final class CallingComponent {
     }
 
     static Optional<Problem> warning(Server server) {
-        return server == Unseparated.UNKNOWN_VERSION
-                ? Optional.of(new Problem(
-                        Message.UNKNOWN_SERVER_VERSION,
-                        "the server",
-                        "this version may not roll back plain JDBC if a transaction begins below an EJB, or if a"
-                                + " connection is open during an idempotent call; let the EJB begin the transaction,"
-                                + " and close connections before the call"))
-                : Optional.empty();
+        if (server == Unseparated.UNKNOWN_VERSION) {
+            return Optional.of(new Problem(
+                    Message.UNKNOWN_SERVER_VERSION,
+                    "the server",
+                    "this version may not roll back plain JDBC if a transaction begins below an EJB, or if a"
+                            + " connection is open during an idempotent call; let the EJB begin the transaction,"
+                            + " and close connections before the call"));
+        }
+        return Optional.empty();
     }
 
     @SuppressWarnings("BanJNDI") // The JNDI name is a constant, so no input can change it.

@@ -105,13 +105,14 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
         public CallResult<@Nullable T> callWithStatus(Callable<? extends @Nullable T> work) throws Exception {
             AtomicBoolean ran = new AtomicBoolean();
             AtomicReference<@Nullable Exception> skipped = new AtomicReference<>();
+            Callable<@Nullable Object> observedWork = () -> {
+                ran.set(true);
+                return work.call();
+            };
+            Callable<@Nullable Object> idempotentCall =
+                    () -> runOnce(createCall(callFactory::call), skipped::set, observedWork);
             T value = (T) boundaries.<@Nullable Object>runSeparated(
-                    operation.warnings(),
-                    operation.transaction(),
-                    () -> runOnce(createCall(callFactory::call), skipped::set, () -> {
-                        ran.set(true);
-                        return work.call();
-                    }));
+                    operation.warnings(), operation.transaction(), idempotentCall);
             Optional<Exception> inProgress = Optional.ofNullable(skipped.get());
             Status duplicate = inProgress.isPresent() ? Status.IN_PROGRESS : Status.REPLAYED;
             return new CallResult<@Nullable T>(ran.get() ? Status.RAN : duplicate, value, inProgress);

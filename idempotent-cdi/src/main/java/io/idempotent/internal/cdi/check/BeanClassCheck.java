@@ -102,15 +102,16 @@ public final class BeanClassCheck {
      */
     private static List<Problem> checkServesRequests(String className) {
         List<BeanMethod> idempotent = idempotentMethods(className);
-        return !idempotent.isEmpty()
-                        && idempotent.stream()
-                                .allMatch(method -> method.isExemptFromClassAnnotation() && !method.servesRequests())
-                ? List.of(new Problem(
-                        Message.NOT_A_RESOURCE_METHOD,
-                        className,
-                        "the key comes from the HTTP request, but this class has no JAX-RS resource method; annotate"
-                                + " the one that serves the request"))
-                : List.of();
+        if (!idempotent.isEmpty()
+                && idempotent.stream()
+                        .allMatch(method -> method.isExemptFromClassAnnotation() && !method.servesRequests())) {
+            return List.of(new Problem(
+                    Message.NOT_A_RESOURCE_METHOD,
+                    className,
+                    "the key comes from the HTTP request, but this class has no JAX-RS resource method; annotate"
+                            + " the one that serves the request"));
+        }
+        return List.of();
     }
 
     /**
@@ -193,14 +194,15 @@ public final class BeanClassCheck {
     private static Optional<Problem> checkOverride(Method method, Method overriding, Class<?> beanClass) {
         boolean lost = Binding.on(method).isPresent()
                 && Binding.find(overriding, beanClass).isEmpty();
-        return lost
-                ? Optional.of(new Problem(
-                        Message.UNANNOTATED_OVERRIDE,
-                        Problem.place(overriding),
-                        "overrides an @Idempotent method of "
-                                + method.getDeclaringClass().getName() + " and would run without idempotency; annotate"
-                                + " it too"))
-                : Optional.empty();
+        if (lost) {
+            return Optional.of(new Problem(
+                    Message.UNANNOTATED_OVERRIDE,
+                    Problem.place(overriding),
+                    "overrides an @Idempotent method of "
+                            + method.getDeclaringClass().getName() + " and would run without idempotency; annotate"
+                            + " it too"));
+        }
+        return Optional.empty();
     }
 
     private static Optional<Method> findOverride(Method method, Class<?> beanClass) {

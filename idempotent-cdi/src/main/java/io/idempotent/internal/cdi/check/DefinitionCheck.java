@@ -266,10 +266,12 @@ public final class DefinitionCheck {
                         + " the operation's datasource if it writes to that bean's database, or else replace that"
                         + " setting with idempotent.datasource"
                         + Problem.HIDES_RECORDS);
-        notTransactional
-                .filter(why -> definition.recovery() == Recovery.UNSPECIFIED && !definition.hasPeriod())
-                .ifPresent(why ->
-                        rejectIf(true, Message.DURABLE_WITHOUT_TRANSACTION, "the operation is durable, but " + why));
+        if (notTransactional.isPresent()) {
+            rejectIf(
+                    definition.recovery() == Recovery.UNSPECIFIED && !definition.hasPeriod(),
+                    Message.DURABLE_WITHOUT_TRANSACTION,
+                    "the operation is durable, but " + notTransactional.get());
+        }
     }
 
     /**

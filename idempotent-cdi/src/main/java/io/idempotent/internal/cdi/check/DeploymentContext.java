@@ -80,19 +80,20 @@ public record DeploymentContext(
      */
     public Optional<Problem> claimName(String name, Object owner) {
         Object first = names.merge(name, owner, DeploymentContext::holder);
-        return isSame(first, owner) || isOverriddenBy(first, owner)
-                ? Optional.empty()
-                : Optional.of(new Problem(
-                        Message.DUPLICATE_NAME,
-                        place(name, owner),
-                        isInherited(first, owner)
-                                ? "is inherited by several beans, whose calls would replay each other's results under"
-                                        + " the name '"
-                                        + name + "'; put @Idempotent on each of these classes instead, without a"
-                                        + " 'name'. It then applies to all their methods. A bean that already has"
-                                        + " records must instead override the method, and keep this name"
-                                : "has the operation name '" + name + "' of " + place(name, first) + "; "
-                                        + ownNames(name, first, owner)));
+        if (isSame(first, owner) || isOverriddenBy(first, owner)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Problem(Message.DUPLICATE_NAME, place(name, owner), describeClash(name, first, owner)));
+    }
+
+    private static String describeClash(String name, Object first, Object owner) {
+        if (isInherited(first, owner)) {
+            return "is inherited by several beans, whose calls would replay each other's results under the name '"
+                    + name + "'; put @Idempotent on each of these classes instead, without a"
+                    + " 'name'. It then applies to all their methods. A bean that already has"
+                    + " records must instead override the method, and keep this name";
+        }
+        return "has the operation name '" + name + "' of " + place(name, first) + "; " + ownNames(name, first, owner);
     }
 
     /**

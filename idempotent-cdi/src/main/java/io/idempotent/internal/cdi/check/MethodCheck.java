@@ -228,10 +228,11 @@ public final class MethodCheck {
      * caller would never learn that the call was rejected or has failed.
      */
     private void checkAsynchrony() {
-        findAsynchronousAnnotation()
-                .filter(annotation -> !method.isAsync())
-                .ifPresent(annotation -> rejectEarlyReturn(
-                        "@" + annotation, annotation.startsWith("jakarta.ejb.") ? MOVE : RETURN_A_STAGE));
+        Optional<String> annotation = findAsynchronousAnnotation();
+        if (annotation.isPresent() && !method.isAsync()) {
+            String remedy = annotation.get().startsWith("jakarta.ejb.") ? MOVE : RETURN_A_STAGE;
+            rejectEarlyReturn("@" + annotation.get(), remedy);
+        }
         if (method.isCoroutine()) {
             rejectEarlyReturn("suspend", "move the work to a function that does not suspend, and call that");
         }

@@ -36,20 +36,22 @@ public final class OverrideCheck {
         List<Problem> warnings = new ArrayList<>();
         for (String name : namesInEffect(config)) {
             String className = name.split("/", -1)[0];
+            String prefix = Overrides.prefix(name).orElse(null);
+            if (prefix == null || namesDatasourceOfClass(name, className, methods)) {
+                continue;
+            }
             // Before warning that an override matches no method, also search the class that the property's name begins
             // with. Some servers do not report JAX-RS resource classes at deployment, so the list "methods" may lack
             // that class.
-            Overrides.prefix(name)
-                    .filter(prefix -> !namesDatasourceOfClass(name, className, methods))
-                    .filter(prefix -> !read.contains(prefix)
-                            && !prefixes(BeanClassCheck.idempotentMethods(className))
-                                    .contains(prefix))
-                    .ifPresent(prefix -> warnings.add(new Problem(
-                            Message.UNUSED_OVERRIDE,
-                            className,
-                            "the override " + name + " matches no @Idempotent method and has no effect; write"
-                                    + " <class>/<method>/Idempotent/<attribute> with the fully qualified name of the class"
-                                    + " that declares the method, or remove it")));
+            if (!read.contains(prefix)
+                    && !prefixes(BeanClassCheck.idempotentMethods(className)).contains(prefix)) {
+                warnings.add(new Problem(
+                        Message.UNUSED_OVERRIDE,
+                        className,
+                        "the override " + name + " matches no @Idempotent method and has no effect; write"
+                                + " <class>/<method>/Idempotent/<attribute> with the fully qualified name of the class"
+                                + " that declares the method, or remove it"));
+            }
         }
         return warnings;
     }

@@ -111,10 +111,11 @@ final class UninterceptedCalls {
 
     /** Returns the problem as an error if it is certain, and otherwise reports it as a warning. */
     private Optional<Problem> rejectOrWarn(boolean isCertain, Problem problem) {
-        if (!isCertain) {
-            warnings.accept(problem);
+        if (isCertain) {
+            return Optional.of(problem);
         }
-        return Optional.of(problem).filter(any -> isCertain);
+        warnings.accept(problem);
+        return Optional.empty();
     }
 
     private static Optional<ClassFile> readClassFile(String name, Class<?> user) {

@@ -341,15 +341,16 @@ public final class Operations {
 
     private Optional<Problem> checkCallerSource(Definition definition, String place) {
         // With the HTTP module, a JAX-RS filter may identify the caller, which no check can know in advance.
-        return definition.includePrincipal()
-                        && responses.isEmpty()
-                        && !callFactory.callers().hasSource()
-                ? Optional.of(new Problem(
-                        Message.NO_PRINCIPAL_SOURCE,
-                        place,
-                        "includePrincipal = true, but nothing identifies the caller; provide a bean of type "
-                                + PrincipalResolver.class.getName()))
-                : Optional.empty();
+        if (definition.includePrincipal()
+                && responses.isEmpty()
+                && !callFactory.callers().hasSource()) {
+            return Optional.of(new Problem(
+                    Message.NO_PRINCIPAL_SOURCE,
+                    place,
+                    "includePrincipal = true, but nothing identifies the caller; provide a bean of type "
+                            + PrincipalResolver.class.getName()));
+        }
+        return Optional.empty();
     }
 
     private static void reject(String operation, List<Problem> problems) {
@@ -410,9 +411,9 @@ public final class Operations {
                 .tracedBy(trace)
                 .withStatuses(responses.filter(format -> format.covers(result)));
         OutcomeFormat stored = definition.whenSucceeded() == WhenSucceeded.REPLAY ? all : all.withoutContent();
-        return responses
-                .filter(format -> definition.isForRequests())
-                .map(format -> stored.withResponses(format, definition.replayStatuses()))
-                .orElse(stored);
+        if (responses.isPresent() && definition.isForRequests()) {
+            return stored.withResponses(responses.get(), definition.replayStatuses());
+        }
+        return stored;
     }
 }

@@ -23,6 +23,7 @@ import io.idempotent.internal.protocol.state.TransactionState;
 import io.idempotent.internal.protocol.state.TransactionState.Scope;
 import io.idempotent.internal.protocol.store.MisconfiguredStoreException;
 import io.idempotent.internal.support.settings.Message;
+import io.idempotent.spi.Bytes;
 import io.idempotent.spi.PendingAnswer;
 import io.idempotent.spi.Transition;
 import org.jspecify.annotations.Nullable;
@@ -134,15 +135,18 @@ public final class CommitPoint {
                 && (attempt.outcomes().returnsNothing() || attempt.call().claimsProvisionally())
                 && state.transaction() instanceof TransactionState.Active active
                 && active.transaction().isActive()) {
-            active.transaction().beforeCommit(() -> {
-                if (attempt.completion().isEmpty()) {
-                    attempt.call()
-                            .successWithoutStoredResult()
-                            .outcome()
-                            .ifPresent(gone ->
-                                    requireApplied(attempt, attempt.steps().rewrite(attempt, gone)));
-                }
-            });
+            active.transaction().beforeCommit(() -> dropResultUnlessCompleted(attempt));
+        }
+    }
+
+    private static void dropResultUnlessCompleted(Attempt attempt) {
+        if (attempt.completion().isPresent()) {
+            return;
+        }
+        Optional<Bytes> withoutResult =
+                attempt.call().successWithoutStoredResult().outcome();
+        if (withoutResult.isPresent()) {
+            requireApplied(attempt, attempt.steps().rewrite(attempt, withoutResult.get()));
         }
     }
 

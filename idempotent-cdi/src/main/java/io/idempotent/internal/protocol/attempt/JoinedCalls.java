@@ -142,15 +142,16 @@ public final class JoinedCalls {
         if (attempt.warnings().isSuppressed(Message.SUCCESS_AFTER_ROLLBACK)) {
             return;
         }
+        String consequence = rejectsUndoneSuccess
+                ? "Its client gets 503 instead"
+                : "Its client will not retry. Set idempotent.http.reject-success-after-rollback=true,"
+                        + " so that it gets 503";
         attempt.warnings()
                 .once(
                         Message.SUCCESS_AFTER_ROLLBACK,
                         "a resource method responded with a success, although the transaction of this call rolled back"
                                 + " afterwards, for example after a timeout or a caught exception. "
-                                + (rejectsUndoneSuccess
-                                        ? "Its client gets 503 instead"
-                                        : "Its client will not retry. Set"
-                                                + " idempotent.http.reject-success-after-rollback=true, so that it gets 503")
+                                + consequence
                                 + ". Suppress this check if the rollback is intended");
         if (rejectsUndoneSuccess) {
             throw new TransactionLostException(

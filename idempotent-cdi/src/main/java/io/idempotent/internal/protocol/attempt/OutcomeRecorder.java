@@ -327,13 +327,7 @@ public final class OutcomeRecorder {
         if (attempt.call().definition().whenSucceeded() == WhenSucceeded.REJECT) {
             // With whenSucceeded = REJECT, duplicates are rejected, so no HTTP response is stored. But if the response
             // was an error, the record must say so. Otherwise duplicates would be told that the call has succeeded.
-            boolean isUnrecordedError = attempt.completion().isEmpty()
-                    && attempt.state()
-                            .response()
-                            .response()
-                            .status()
-                            .filter(status -> status != PendingAnswer.Kind.SUCCESS)
-                            .isPresent();
+            boolean isUnrecordedError = attempt.completion().isEmpty() && hasErrorResponse(attempt);
             return isUnrecordedError ? attempt.call().rejected() : completion;
         }
         if (completion.outcome().isEmpty()) {
@@ -343,6 +337,12 @@ public final class OutcomeRecorder {
         return content.isPresent()
                 ? withContent(attempt, completion, content.get())
                 : withoutResponse(attempt, completion);
+    }
+
+    private static boolean hasErrorResponse(Attempt attempt) {
+        Optional<PendingAnswer.Kind> status =
+                attempt.state().response().response().status();
+        return status.isPresent() && status.get() != PendingAnswer.Kind.SUCCESS;
     }
 
     /**
@@ -397,7 +397,8 @@ public final class OutcomeRecorder {
 
     private void finish(Attempt attempt, Outcome outcome) {
         AttemptState state = attempt.state();
-        Optional<StoreEntry> failure = state.result().latest().filter(any -> outcome == Outcome.FAILED_BUT_COMMITTED);
+        Optional<StoreEntry> failure =
+                outcome == Outcome.FAILED_BUT_COMMITTED ? state.result().latest() : Optional.empty();
         Optional<String> committedType =
                 failure.flatMap(entry -> entry.completion().failure());
         if (failure.filter(StoreEntry::isUndeclared).isPresent()
@@ -444,14 +445,11 @@ public final class OutcomeRecorder {
         if (reply != Transition.APPLIED) {
             String cause =
                     reply.cause().map(why -> ", " + why.getClass().getName()).orElse("");
-            attempt.warnings()
-                    .each(
-                            Message.SUCCESS_NOT_RECORDED,
-                            "a call succeeded, but the store did not record it ("
-                                    + reply + cause
-                                    + (attempt.policy().isInDoubt(attempt.state())
-                                            ? "); it is in doubt when the lease expires."
-                                            : "); a duplicate that arrives after the lease expires can run again."));
+            String consequence = attempt.policy().isInDoubt(attempt.state())
+                    ? "it is in doubt when the lease expires."
+                    : "a duplicate that arrives after the lease expires can run again.";
+            String text = "a call succeeded, but the store did not record it (" + reply + cause + "); " + consequence;
+            attempt.warnings().each(Message.SUCCESS_NOT_RECORDED, text);
         }
         return reply;
     }

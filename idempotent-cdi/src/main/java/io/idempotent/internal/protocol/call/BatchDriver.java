@@ -40,6 +40,7 @@ import io.idempotent.internal.protocol.store.LayeredStore;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
+import io.idempotent.spi.IdempotencyStore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -187,12 +188,12 @@ public final class BatchDriver {
      * Probes the store after a failure, and returns whether it is unavailable. Returns false if no item has started.
      */
     public boolean isStoreUnavailable() {
-        return attempts.stream()
-                .limit(1)
-                .map(Attempt::call)
-                .anyMatch(call -> LayeredStore.innermost(call.configuredStore())
-                        .inspect(call.digest(), any -> true)
-                        .isUnavailable());
+        if (attempts.isEmpty()) {
+            return false;
+        }
+        Call first = attempts.get(0).call();
+        IdempotencyStore store = LayeredStore.innermost(first.configuredStore());
+        return store.inspect(first.digest(), any -> true).isUnavailable();
     }
 
     private List<Integer> runOrRollBack(List<Item> items) throws Exception {
@@ -225,12 +226,13 @@ public final class BatchDriver {
     }
 
     private Optional<BatchMarker> markIfKeysAreMissing(List<Item> items) {
-        return items.stream()
-                .map(Item::call)
-                .filter(call -> !call.hasKey())
-                .findFirst()
-                .filter(call -> transactions.get().filter(Transaction::isActive).isPresent())
-                .flatMap(BatchMarker::write);
+        Optional<Call> keyless =
+                items.stream().map(Item::call).filter(call -> !call.hasKey()).findFirst();
+        if (keyless.isPresent()
+                && transactions.get().filter(Transaction::isActive).isPresent()) {
+            return BatchMarker.write(keyless.get());
+        }
+        return Optional.empty();
     }
 
     private Optional<BatchCompletion> beginCompletion(List<Item> items) {

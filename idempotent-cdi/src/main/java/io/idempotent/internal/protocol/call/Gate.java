@@ -288,12 +288,11 @@ final class Gate {
      */
     private Decision replayFromOwnTransaction(Call call, Attempt held, boolean joins) {
         requireSameFingerprint(call, held);
-        return held.completion()
-                .filter(recorded -> joins)
-                .flatMap(Completion::outcome)
-                .map(outcome -> replay(call, outcome))
-                .orElseThrow(
-                        () -> CallRejections.inProgress(call, call.definition().retryAfter()));
+        Optional<Bytes> outcome = held.completion().flatMap(Completion::outcome);
+        if (joins && outcome.isPresent()) {
+            return replay(call, outcome.get());
+        }
+        throw CallRejections.inProgress(call, call.definition().retryAfter());
     }
 
     private static void requireSameFingerprint(Call call, Attempt held) {

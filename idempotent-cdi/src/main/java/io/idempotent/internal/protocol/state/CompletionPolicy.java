@@ -415,14 +415,11 @@ public record CompletionPolicy(
                 state.method().hasStarted()
                         ? outcomeOfEntry(state, state.result().latest())
                         : Outcome.FREED;
-            case COMPLETE ->
-                ifApplied(
-                        last.reply(),
-                        outcomeOfEntry(
-                                state,
-                                state.result()
-                                        .latest()
-                                        .filter(any -> state.result() instanceof ResultState.Serialized)));
+            case COMPLETE -> {
+                boolean isSerialized = state.result() instanceof ResultState.Serialized;
+                Optional<StoreEntry> entry = isSerialized ? state.result().latest() : Optional.empty();
+                yield ifApplied(last.reply(), outcomeOfEntry(state, entry));
+            }
             case RELEASE, REVOKE -> ifApplied(last.reply(), Outcome.FREED);
             case DOUBT, DOUBT_AFTER_LEASE -> ifApplied(last.reply(), Outcome.IN_DOUBT);
             case DISCARD_CLAIM -> state.transaction().endedAs(End.ROLLED_BACK) ? Outcome.FREED : Outcome.UNKNOWN;

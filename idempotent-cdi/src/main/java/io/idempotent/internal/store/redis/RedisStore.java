@@ -92,14 +92,15 @@ public final class RedisStore implements IdempotencyStore, RecordCache, JobStore
     public Acquisition acquire(Reservation reservation) {
         Hold hold = reservation.hold();
         Step step = scripts.acquire(hold, reservation.lease());
-        return secondFingerprints.acquireAndSave(
-                reservation,
-                matches -> execute(
-                        step,
-                        reply ->
-                                PackedRecord.acquisition(reply, step.arguments().get(0), hold, matches),
-                        Acquisition::unavailable,
-                        unknown -> releaseAfter(unknown, hold)));
+        return secondFingerprints.acquireAndSave(reservation, matches -> executeAcquisition(step, hold, matches));
+    }
+
+    private Acquisition executeAcquisition(Step step, Hold hold, Predicate<Fingerprint> matches) {
+        return execute(
+                step,
+                reply -> PackedRecord.acquisition(reply, step.arguments().get(0), hold, matches),
+                Acquisition::unavailable,
+                unknown -> releaseAfter(unknown, hold));
     }
 
     @Override
@@ -147,16 +148,20 @@ public final class RedisStore implements IdempotencyStore, RecordCache, JobStore
     public Transition expireIf(Digest digest, Predicate<LastRun> isOver, boolean inCallersTransaction) {
         return execute(
                 scripts.read(digest),
-                reply -> {
-                    if (!(PackedRecord.inspection(reply, any -> true) instanceof Acquisition.Succeeded done)) {
-                        return Transition.APPLIED;
-                    }
-                    return isOver.test(new LastRun(done.outcome(), done.remainingRetention(), Optional.empty()))
-                            ? executeTransition(scripts.expire(PackedRecord.holdOf(digest, (byte[]) reply.get(0))))
-                            : Transition.NOT_OWNER;
-                },
+                reply -> expireIfOver(digest, reply, isOver),
                 Transition::unavailable,
                 nothingWasWritten -> {});
+    }
+
+    private Transition expireIfOver(Digest digest, List<?> reply, Predicate<LastRun> isOver) {
+        if (!(PackedRecord.inspection(reply, any -> true) instanceof Acquisition.Succeeded done)) {
+            return Transition.APPLIED;
+        }
+        if (!isOver.test(new LastRun(done.outcome(), done.remainingRetention(), Optional.empty()))) {
+            return Transition.NOT_OWNER;
+        }
+        Hold hold = PackedRecord.holdOf(digest, (byte[]) reply.get(0));
+        return executeTransition(scripts.expire(hold));
     }
 
     @Override

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.idempotent.internal.support.settings.TablePrefix;
 import io.idempotent.spi.Bytes;
@@ -55,6 +54,20 @@ final class Scripts {
 
     private static final Digest NO_IDENTITY = new Digest(Bytes.of(new byte[Digest.LENGTH]));
 
+    /** The names of the Lua files beside this class. */
+    private static final List<String> NAMES = List.of(
+            "acquire",
+            "read",
+            "complete",
+            "amend",
+            "release",
+            "renew",
+            "evict",
+            "expire",
+            "overwrite",
+            "save-second",
+            "find-second");
+
     private final String prefix;
     private final Digest identity;
     private final Map<String, Script> scripts;
@@ -67,22 +80,9 @@ final class Scripts {
 
     static Scripts load(String prefix) {
         requirePrefix(prefix);
-        return new Scripts(
-                prefix,
-                NO_IDENTITY,
-                Stream.of(
-                                "acquire",
-                                "read",
-                                "complete",
-                                "amend",
-                                "release",
-                                "renew",
-                                "evict",
-                                "expire",
-                                "overwrite",
-                                "save-second",
-                                "find-second")
-                        .collect(Collectors.toUnmodifiableMap(name -> name, name -> Script.of(read(name)))));
+        Map<String, Script> byName =
+                NAMES.stream().collect(Collectors.toUnmodifiableMap(name -> name, name -> Script.of(read(name))));
+        return new Scripts(prefix, NO_IDENTITY, byName);
     }
 
     static String read(String name) {

@@ -118,11 +118,11 @@ final class ReservationWriter {
     }
 
     private Insertion insertAlone(Session session) throws SQLException {
-        Optional<Sql> async = database.dialect().asyncReserve().filter(any -> reservation.commitsAsync());
+        Optional<Sql> async = database.dialect().asyncReserve();
         connectedAt = System.nanoTime();
         boolean commits = session.isAutoCommit();
         try {
-            Insertion insertion = async.isPresent()
+            Insertion insertion = async.isPresent() && reservation.commitsAsync()
                     ? Insertion.of(session.insert(async.get(), newRow()))
                     : database.dialect().reserve(session, newRow());
             wrote.compareAndSet(false, insertion instanceof Insertion.Inserted);

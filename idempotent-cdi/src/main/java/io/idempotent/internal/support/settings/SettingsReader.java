@@ -205,9 +205,7 @@ public final class SettingsReader {
                 "idempotent.shutdown-timeout", SHUTDOWN_TIMEOUT.toString(), Duration.ZERO, Duration.ofDays(1));
         return new Settings(
                 store,
-                // The memory store overrides the datasource, so that a test can leave the rest of the configuration as
-                // it is.
-                readText("idempotent.datasource").filter(name -> store != StoreMode.MEMORY),
+                readDatasource(store),
                 SchemaMode.valueOf(readChoice("idempotent.schema", List.of("create", "validate", "none"))
                         .toUpperCase(Locale.ROOT)),
                 readSchemaName("idempotent.sql.schema-name"),
@@ -247,6 +245,12 @@ public final class SettingsReader {
                 readSuppressions("idempotent.suppress-checks"),
                 deprecated,
                 problems);
+    }
+
+    /** The memory store overrides the datasource, so that a test can leave the rest of the configuration as it is. */
+    private Optional<String> readDatasource(StoreMode store) {
+        Optional<String> datasource = readText("idempotent.datasource");
+        return store == StoreMode.MEMORY ? Optional.empty() : datasource;
     }
 
     private Optional<String> readSchemaName(String name) {
@@ -378,7 +382,7 @@ public final class SettingsReader {
         if (!keys.isEmpty() && keys.size() < entries.size()) {
             reportProblem(name, "must have another id for each secret");
         }
-        Optional<String> primary = keys.keySet().stream().findFirst().filter(id -> encrypts);
+        Optional<String> primary = encrypts ? keys.keySet().stream().findFirst() : Optional.empty();
         boolean rejectsUnencrypted = readFlag(EncryptionKeys.REJECT_UNENCRYPTED);
         if (rejectsUnencrypted && primary.isEmpty()) {
             reportProblem(EncryptionKeys.REJECT_UNENCRYPTED, "must be false unless " + name + " begins with a key");

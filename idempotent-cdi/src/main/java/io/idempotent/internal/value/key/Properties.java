@@ -60,12 +60,12 @@ final class Properties {
         }
         methods.stream().filter(method -> isGetter(method, "get")).forEach(this::addUnderFieldName);
         // Do not read the fields of a lazy proxy. They stay empty, so all proxies would have the same key.
-        boolean isProxy = Weaving.isLazyProxy(type);
-        types.stream()
-                .filter(each -> !isProxy)
-                .flatMap(each -> DeclaredTypes.fields(each).stream())
-                .filter(Properties::isOpen)
-                .forEach(field -> add(field.getName(), field));
+        if (!Weaving.isLazyProxy(type)) {
+            types.stream()
+                    .flatMap(each -> DeclaredTypes.fields(each).stream())
+                    .filter(Properties::isOpen)
+                    .forEach(field -> add(field.getName(), field));
+        }
         methods.stream()
                 .filter(method -> isFluent(method) || (type.isInterface() && isInterfaceAccessor(method)))
                 .forEach(method -> add(method.getName(), method));

@@ -124,7 +124,8 @@ record Suggestions(Map<String, Type> parameters) {
         }
         Optional<String> step;
         if (Character.isDigit(word.charAt(0))) {
-            step = Optional.of("[" + word + "]").filter(index -> raw.isArray() || List.class.isAssignableFrom(raw));
+            boolean hasElements = raw.isArray() || List.class.isAssignableFrom(raw);
+            step = hasElements ? Optional.of("[" + word + "]") : Optional.empty();
         } else {
             step = (Map.class.isAssignableFrom(raw) ? Optional.of(word) : findSimilar(properties(type), word))
                     .map(name -> "." + name);

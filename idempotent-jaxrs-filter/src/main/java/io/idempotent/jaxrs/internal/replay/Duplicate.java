@@ -183,10 +183,10 @@ final class Duplicate {
                     && facts.renderer().digest(value).equals(Optional.of(bound.entityDigest()));
             return findForAnotherCaller(bound, Optional.empty(), Optional.ofNullable(value), isEqual);
         }
-        return bound.draft()
-                .filter(any -> !policy.storesResults())
-                .map(draft -> findInDraft(bound, draft))
-                .orElseGet(() -> new Finding(Found.NO_OUTCOME, Optional.empty(), bound.sent(), Optional.empty()));
+        if (bound.draft().isPresent() && !policy.storesResults()) {
+            return findInDraft(bound, bound.draft().get());
+        }
+        return new Finding(Found.NO_OUTCOME, Optional.empty(), bound.sent(), Optional.empty());
     }
 
     private boolean hidesMore(BoundResponse bound) {
@@ -221,9 +221,8 @@ final class Duplicate {
         if (!chain.hasFilter(Trait.INSPECTS_ENTITY)
                 && (typed.get().isJson() || !chain.hasFilter(Trait.REPLACES_ENTITY))) {
             // A getter can have returned another value for the client than for the draft, such as the current time.
-            StoredResponse written = finding.sent()
-                    .filter(any -> !facts.path().isBodySeenByFilter())
-                    .orElse(typed.get());
+            boolean usesSentBody = finding.sent().isPresent() && !facts.path().isBodySeenByFilter();
+            StoredResponse written = usesSentBody ? finding.sent().get() : typed.get();
             return new Finding(
                     finding.found(),
                     typed.map(draft -> draft.without(Replay.HEADER).withBody(written.body())));

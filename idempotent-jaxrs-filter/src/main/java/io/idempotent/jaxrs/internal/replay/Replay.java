@@ -158,7 +158,7 @@ final class Replay implements ResponseHooks {
                 recorded.type().filter(StoredResponse.Type::isChosenByRuntime).isPresent()
                         && resource.hasPredictableContentType(types, recorded.entity())
                         && types.equals(type.stream().toList());
-        return type.filter(named -> !isChosenAgain);
+        return isChosenAgain ? Optional.empty() : type;
     }
 
     /**
@@ -168,11 +168,13 @@ final class Replay implements ResponseHooks {
      */
     private Object restoreEntityForFilters(StoredResponse recorded) {
         boolean isUnfiltered = !recorded.isFinished() && recorded.entity() == StoredResponse.Entity.OBJECT;
-        Optional<GenericEntity<Object>> restored = writing.filter(runtime -> isUnfiltered)
-                .flatMap(runtime -> runtime.restorer().read(recorded, runtime.declared(), runtime.writer()));
-        if (restored.isPresent()) {
-            isRestored = true;
-            return restored.get();
+        if (isUnfiltered) {
+            Optional<GenericEntity<Object>> restored =
+                    writing.flatMap(runtime -> runtime.restorer().read(recorded, runtime.declared(), runtime.writer()));
+            if (restored.isPresent()) {
+                isRestored = true;
+                return restored.get();
+            }
         }
         if (isUnfiltered && recorded.tag().isPresent()) {
             // The stored body is unfiltered, and cannot be deserialized into its class. Reject the duplicate, because a

@@ -90,7 +90,8 @@ record ResultRenderer(
 
     Optional<StoredResponse> rendered(@Nullable Object result) {
         if (result == null) {
-            return Optional.of(head(204)).filter(empty -> isEmptyCertain);
+            StoredResponse noContent = head(204);
+            return isEmptyCertain ? Optional.of(noContent) : Optional.empty();
         }
         return Quarkus.standardResponse(result) instanceof Response response
                 ? render(response, source(result))

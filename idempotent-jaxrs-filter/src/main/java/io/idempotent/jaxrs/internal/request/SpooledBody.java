@@ -142,15 +142,16 @@ public final class SpooledBody implements AutoCloseable {
      * closing one leaves the temporary file open.
      */
     public InputStream content() {
-        return file.isPresent()
-                ? new BufferedInputStream(new Content(file.get()), PIECE) {
-                    @Override
-                    public void close() {
-                        // Do not close the temporary file. A filter may close this stream before the resource method
-                        // reads it, and that is harmless for a body in memory too.
-                    }
+        if (file.isPresent()) {
+            return new BufferedInputStream(new Content(file.get()), PIECE) {
+                @Override
+                public void close() {
+                    // Do not close the temporary file. A filter may close this stream before the resource method
+                    // reads it, and that is harmless for a body in memory too.
                 }
-                : new ByteArrayInputStream(beginning);
+            };
+        }
+        return new ByteArrayInputStream(beginning);
     }
 
     /**

@@ -5,6 +5,7 @@ package io.idempotent.internal.cdi.check.changes;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,9 +57,10 @@ public final class MovedOperations {
             return;
         }
         for (Datasource each : datasources.all()) {
-            each.tables()
-                    .filter(any -> each.isUp())
-                    .ifPresent(sql -> check(each, SqlAdmin.of(sql), methods, hasTenants));
+            Optional<SqlStore> tables = each.tables();
+            if (tables.isPresent() && each.isUp()) {
+                check(each, SqlAdmin.of(tables.get()), methods, hasTenants);
+            }
         }
         operations.forEach(this::check);
     }

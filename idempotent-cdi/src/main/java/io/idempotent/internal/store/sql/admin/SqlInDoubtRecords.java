@@ -126,18 +126,19 @@ final class SqlInDoubtRecords implements InDoubtRecords {
      */
     private void end(List<InDoubtRecord> found, Consumer<InDoubtRecord> ended, List<Exception> failures)
             throws Exception {
+        if (found.isEmpty()) {
+            return;
+        }
         List<Long> rows =
                 found.stream().map(one -> FencingToken.of(one.hold()).row()).toList();
         Set<Long> renewed = new HashSet<>();
-        Set<Long> unlocked = rows.isEmpty()
-                ? Set.of()
-                : Set.copyOf(database.inNewTransaction(session -> {
-                    session.find(
-                            SqlStatement.LEASES,
-                            row -> row.getBytes("lease_owner") != null && renewed.add(row.getLong("id")),
-                            Parameters.of("ids", rows));
-                    return session.find(SqlStatement.UNLOCKED, row -> row.getLong(1), Parameters.of("ids", rows));
-                }));
+        Set<Long> unlocked = Set.copyOf(database.inNewTransaction(session -> {
+            session.find(
+                    SqlStatement.LEASES,
+                    row -> row.getBytes("lease_owner") != null && renewed.add(row.getLong("id")),
+                    Parameters.of("ids", rows));
+            return session.find(SqlStatement.UNLOCKED, row -> row.getLong(1), Parameters.of("ids", rows));
+        }));
         for (InDoubtRecord one : found) {
             FencingToken fence = FencingToken.of(one.hold());
             boolean isRenewed = renewed.contains(fence.row());

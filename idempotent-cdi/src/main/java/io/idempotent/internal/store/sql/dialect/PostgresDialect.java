@@ -145,14 +145,13 @@ final class PostgresDialect extends StandardDialect {
             }
             return connection.createArrayOf("bytea", arrays);
         }
-        return first instanceof Number
-                ? connection.createArrayOf(
-                        "int8",
-                        values.stream()
-                                .map(value -> ((Number) value).longValue())
-                                .toArray(Long[]::new))
-                : connection.createArrayOf(
-                        "varchar", values.stream().map(Object::toString).toArray(String[]::new));
+        if (first instanceof Number) {
+            Long[] numbers =
+                    values.stream().map(value -> ((Number) value).longValue()).toArray(Long[]::new);
+            return connection.createArrayOf("int8", numbers);
+        }
+        String[] strings = values.stream().map(Object::toString).toArray(String[]::new);
+        return connection.createArrayOf("varchar", strings);
     }
 
     @Override
