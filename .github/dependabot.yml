@@ -14,6 +14,13 @@ updates:
       # The oldest APIs that are supported, on purpose.
       - dependency-name: "jakarta.*"
       - dependency-name: "org.eclipse.microprofile*"
+  - package-ecosystem: npm
+    directories: ["/idempotent-jaxrs-filter/client", "/docs/examples/shop/frontend"]
+    schedule:
+      interval: monthly
+    groups:
+      npm:
+        patterns: ["*"]
   - package-ecosystem: github-actions
     directory: /
     schedule:

@@ -10,8 +10,8 @@
  * {@link RecordsResource} serves operators, {@link BrowserClientResource} serves the browser client, and
  * {@link OutgoingKey} sends keys with the application's own requests.
  *
- * <p>This package depends on {@code io.idempotent} and {@code io.idempotent.spi}, and never on the internal packages of
- * the core jar.
+ * <p>This package depends on {@code io.idempotent} and {@code io.idempotent.spi}. It also uses internal classes of the
+ * core jar, mainly those in {@code io.idempotent.internal.bridge}, so both jars must have the same version.
  */
 @NullMarked
 package io.idempotent.jaxrs;

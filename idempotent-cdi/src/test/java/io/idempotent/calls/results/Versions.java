@@ -65,7 +65,7 @@ final class Versions {
         }
     }
 
-    /** Cannot even be loaded. */
+    /** A result class whose static initializer throws. */
     public static final class Unloadable {
         private static final int NEVER = Integer.parseInt("never");
 
@@ -117,7 +117,7 @@ final class Versions {
         }
     }
 
-    /** Its result rejects what was written, from deep inside. */
+    /** A later release whose result classes throw while a stored result is read, in a constructor or an initializer. */
     @ApplicationScoped
     public static class Strict {
         @Idempotent(name = "sum", key = "#{order}", recovery = Recovery.RETRY)
@@ -131,7 +131,7 @@ final class Versions {
         }
     }
 
-    /** Its result only grew. */
+    /** A later release whose result class has only gained fields. */
     @ApplicationScoped
     public static class Grown {
         @Idempotent(name = "sum", key = "#{order}", recovery = Recovery.RETRY)

@@ -32,8 +32,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A method that is intercepted responds as it would without the interceptor, each time, also when Redis has lost the
- * response.
+ * An idempotent endpoint sends the same response as it would without {@code @Idempotent}. That holds for the first
+ * request and for each retry, even after Redis has lost its data.
  */
 @Tag("slow")
 class SameResponseTest extends AbstractHttpTest {
@@ -47,7 +47,7 @@ class SameResponseTest extends AbstractHttpTest {
                                 .method(verb, HttpRequest.BodyPublishers.ofString("x")));
     }
 
-    /** All that a client sees, but the moment and the connection. */
+    /** Returns what the client receives, without the headers for the date, the transport and the replay. */
     private static List<Object> seen(HttpResponse<byte[]> answer) {
         Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         headers.putAll(answer.headers().map());

@@ -169,8 +169,8 @@ public record Row(
         }
         Optional<ChildKeyUse> noted = outcome.flatMap(ChildKeyUse::read);
         // If the row that is taken over still says "in progress", its attempt has lost its lease, for example in a
-        // crash.
-        // That attempt never recorded which child keys it sent, so it may have sent any of them with its payload.
+        // crash. That attempt never recorded which child keys it sent, so it may have sent any of them with its
+        // payload.
         ChildKeyUse.Entry unreported =
                 new ChildKeyUse.Entry(OptionalLong.empty(), false, fingerprint, secondFingerprint);
         return state == State.IN_PROGRESS ? ChildKeyUse.appended(noted, Stream.of(unreported)) : noted;
@@ -520,7 +520,7 @@ public record Row(
         public static FencingToken of(Hold hold) {
             long number = hold.fence()
                     .orElseThrow(() ->
-                            new IllegalArgumentException("A hold without a fencing token is not from this" + " store"));
+                            new IllegalArgumentException("A hold without a fencing token is not from this store"));
             return new FencingToken(number >> ATTEMPT_BITS, (int) (number & MAX_ATTEMPT));
         }
 

@@ -22,7 +22,8 @@ import io.idempotent.it.server.Pool;
 import io.idempotent.testing.TestDatabase;
 
 /**
- * The sender's part in the faults of an XA pool on MariaDB or MySQL, where a void call relies on its XA branch.
+ * Causes faults of an XA pool on MariaDB or MySQL from the test's side, while the server runs a call. On those databases,
+ * a void call relies on its XA branch to detect a rollback.
  *
  * @param second another XA pool, which makes a commit a two-phase one
  */
