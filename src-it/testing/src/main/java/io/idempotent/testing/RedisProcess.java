@@ -156,28 +156,12 @@ public final class RedisProcess implements AutoCloseable {
 
     /** Stops it where it is: connections stay open, and nothing is answered until it is thawed. */
     public void freeze() {
-        signal("STOP");
+        Signal.STOP.sendTo(process.pid());
     }
 
     /** Lets it go on. What was sent meanwhile is answered now. */
     public void thaw() {
-        signal("CONT");
-    }
-
-    private void signal(String name) {
-        try {
-            // A minimal Linux has "kill" only as a command of the shell.
-            int end = new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
-                    .start()
-                    .waitFor();
-            if (end != 0) {
-                throw new IllegalStateException("Redis got no signal " + name);
-            }
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Signal.CONT.sendTo(process.pid());
     }
 
     /** Kills it and starts it again, empty, on the same port. */

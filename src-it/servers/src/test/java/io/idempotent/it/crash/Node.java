@@ -15,11 +15,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.idempotent.it.PayaraMicro;
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.Signal;
 
 /** One of the servers, across its restarts. */
 final class Node implements AutoCloseable {
@@ -148,28 +148,12 @@ final class Node implements AutoCloseable {
 
     /** kill -STOP: it does nothing, and its connections stay. */
     void stop() {
-        signal("STOP");
+        Signal.STOP.sendTo(server.pid());
     }
 
     /** kill -CONT: it goes on as if nothing had happened. */
     void resume() {
-        signal("CONT");
-    }
-
-    private void signal(String signal) {
-        try {
-            Process kill = new ProcessBuilder("kill", "-" + signal, String.valueOf(server.pid()))
-                    .inheritIO()
-                    .start();
-            if (!kill.waitFor(10, TimeUnit.SECONDS) || kill.exitValue() != 0) {
-                throw new IllegalStateException("kill -" + signal + " did not work");
-            }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(stopped);
-        }
+        Signal.CONT.sendTo(server.pid());
     }
 
     @Override

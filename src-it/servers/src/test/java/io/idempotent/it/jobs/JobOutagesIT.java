@@ -33,6 +33,7 @@ import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.FaultProxy;
 import io.idempotent.testing.Jdk;
+import io.idempotent.testing.Signal;
 import io.idempotent.testing.TestDatabase;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
@@ -186,11 +187,11 @@ class JobOutagesIT {
     private long play(List<String> jobs) throws Exception {
         assertPunctualTicksRun(jobs);
 
-        signal("STOP");
+        Signal.STOP.sendTo(serverPids());
         try {
             Eventually.pause(Duration.ofMillis(GAP * 9 / 2));
         } finally {
-            signal("CONT");
+            Signal.CONT.sendTo(serverPids());
         }
         assertPunctualTicksRun(jobs);
 
@@ -288,12 +289,11 @@ class JobOutagesIT {
         }
     }
 
-    private void signal(String signal) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of("kill", "-" + signal));
-        servers.forEach(server -> server.processes().forEach(process -> command.add(String.valueOf(process.pid()))));
-        assertThat(new ProcessBuilder(command).start().waitFor())
-                .as("%s", command)
-                .isZero();
+    private long[] serverPids() {
+        return servers.stream()
+                .flatMap(server -> server.processes().stream())
+                .mapToLong(ProcessHandle::pid)
+                .toArray();
     }
 
     private void deploy(ServerProcess server, Map<String, String> environment, String... nodes) throws IOException {
