@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @Deprecated(since = "1.1.0")
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
 public interface AnswerFormat {
 
     /**

@@ -12,6 +12,7 @@ import java.util.List;
  * @hidden
  */
 @Deprecated(since = "1.1.0")
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
 public interface ArchiveContents {
     /**
      * Searches the application's archive for classes with idempotent methods.

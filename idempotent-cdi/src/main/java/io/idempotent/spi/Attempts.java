@@ -22,6 +22,7 @@ import java.util.function.Supplier;
  * @hidden
  */
 @Deprecated(since = "1.1.0")
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
 public interface Attempts {
 
     /**

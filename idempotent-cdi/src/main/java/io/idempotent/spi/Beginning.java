@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @Deprecated(since = "1.1.0")
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
 public record Beginning(
         Optional<PendingAnswer> pending, Optional<Bytes> content, Callable<? extends @Nullable Object> method) {
 

@@ -23,6 +23,7 @@ import io.idempotent.KeyType;
  * @hidden
  */
 @Deprecated(since = "1.1.0")
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
 public record Binding(Idempotent annotation, Optional<Class<?>> boundClass) {
 
     /**

@@ -18,6 +18,7 @@ public enum Doubt {
      * @hidden
      */
     @Deprecated
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
     public static final class Reason {
         /** An alias of {@link Doubt#FAILED}. */
         public static final Doubt FAILED = Doubt.FAILED;

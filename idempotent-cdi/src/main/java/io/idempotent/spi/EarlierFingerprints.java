@@ -11,6 +11,7 @@ package io.idempotent.spi;
  * @hidden
  */
 @Deprecated(since = "1.1.0")
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
 @FunctionalInterface
 public interface EarlierFingerprints {
     /** The instance that never matches, for a call whose fingerprint has always been computed in the same way. */

@@ -15,6 +15,7 @@ import io.idempotent.KeyType;
  * @hidden
  */
 @Deprecated(since = "1.1.0")
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
 public interface KeyedOperation {
 
     /**

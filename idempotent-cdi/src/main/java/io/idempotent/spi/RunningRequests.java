@@ -12,6 +12,7 @@ package io.idempotent.spi;
  * @hidden
  */
 @Deprecated(since = "1.2.0")
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
 public interface RunningRequests {
 
     /**

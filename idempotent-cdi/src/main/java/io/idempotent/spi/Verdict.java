@@ -130,6 +130,7 @@ public sealed class Verdict {
      * @hidden
      */
     @Deprecated
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
     public static final class Happened extends Verdict {
         /**
          * Creates the verdict.
@@ -149,6 +150,7 @@ public sealed class Verdict {
      * @hidden
      */
     @Deprecated
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
     public static final class HappenedWithoutResult extends Verdict {
         /**
          * Creates the verdict.
@@ -167,6 +169,7 @@ public sealed class Verdict {
      * @hidden
      */
     @Deprecated
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
     public static final class DidNotHappen extends Verdict {
         /**
          * Creates the verdict.
@@ -185,6 +188,7 @@ public sealed class Verdict {
      * @hidden
      */
     @Deprecated
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
     public static final class Unknown extends Verdict {
         /**
          * Creates the verdict.
