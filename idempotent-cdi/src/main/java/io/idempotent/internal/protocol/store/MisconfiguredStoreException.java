@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol.store;
 
+import java.util.List;
 import java.util.Optional;
 
 import io.idempotent.IdempotencyException;
@@ -32,6 +33,7 @@ public final class MisconfiguredStoreException extends IllegalStateException {
     private Object writeReplace() {
         Exception plain = new Exception(toString());
         plain.setStackTrace(getStackTrace());
+        List.of(getSuppressed()).forEach(plain::addSuppressed);
         return plain;
     }
 }

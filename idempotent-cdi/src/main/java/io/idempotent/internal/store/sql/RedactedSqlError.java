@@ -106,6 +106,7 @@ public final class RedactedSqlError extends Exception {
     private Object writeReplace() {
         Exception plain = new Exception(toString());
         plain.setStackTrace(getStackTrace());
+        List.of(getSuppressed()).forEach(plain::addSuppressed);
         return plain;
     }
 }
