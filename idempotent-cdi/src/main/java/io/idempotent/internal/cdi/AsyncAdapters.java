@@ -59,13 +59,12 @@ final class AsyncAdapters {
         return Mutiny.returnsUni(invocation.getMethod()) ? Unis.eager(driver.subscribingTo(rest)) : driver.drive(rest);
     }
 
-    /**
-     * Runs a call whose attempt is not tied to an HTTP request. If the method returns a {@code Uni}, each subscription
-     * to it is a separate idempotent call.
-     */
-    private static @Nullable Object runPerSubscription(InvocationContext invocation, Invocation rest, DriverCall driver)
+    /** Runs a call whose attempt ends with the method and its transaction, and does not wait for an HTTP response. */
+    static @Nullable Object runForCaller(
+            Bootstrap library, Call call, Caller caller, InvocationContext invocation, Invocation rest)
             throws Exception {
-        return Mutiny.returnsUni(invocation.getMethod()) ? Unis.lazy(driver.subscribingTo(rest)) : driver.drive(rest);
+        return runPerSubscription(
+                invocation, rest, adapted -> runInSameTenant(library, call, caller, invocation, adapted));
     }
 
     /** Runs a resource method that returns {@code void} and responds through an {@code AsyncResponse} argument. */
@@ -123,12 +122,13 @@ final class AsyncAdapters {
         throw rejection;
     }
 
-    /** Runs a call whose attempt ends with the method and its transaction, and does not wait for an HTTP response. */
-    static @Nullable Object runForCaller(
-            Bootstrap library, Call call, Caller caller, InvocationContext invocation, Invocation rest)
+    /**
+     * Runs the call at once, unless the method returns a {@code Uni}. Each subscription to a {@code Uni} is a separate
+     * idempotent call.
+     */
+    private static @Nullable Object runPerSubscription(InvocationContext invocation, Invocation rest, DriverCall driver)
             throws Exception {
-        return runPerSubscription(
-                invocation, rest, adapted -> runInSameTenant(library, call, caller, invocation, adapted));
+        return Mutiny.returnsUni(invocation.getMethod()) ? Unis.lazy(driver.subscribingTo(rest)) : driver.drive(rest);
     }
 
     /** Passes the call to its driver, and checks that an asynchronous method still has the tenant of its key. */

@@ -82,7 +82,7 @@ public class OutsideInterceptor implements Serializable {
             return invocation.proceed();
         }
         if (BeanMethod.isOfPlatform(invocation.getMethod())) {
-            return InvocationState.proceed(this::services, invocation, Optional.empty(), false);
+            return InvocationState.proceed(this::services, invocation, Optional.empty(), /* isAsync= */ false);
         }
         // ArC intercepts static methods, too. They have no target, and are rejected.
         Object target = invocation.getTarget();

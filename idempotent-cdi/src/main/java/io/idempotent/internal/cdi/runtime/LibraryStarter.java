@@ -98,11 +98,11 @@ final class LibraryStarter {
         ByteOrderMarks.warnings(config).forEach(Warnings::log);
         UndefinedVariables.warnings(config).forEach(Warnings::log);
         for (String name : SettingsReader.unknown(config)) {
-            Warnings.log(
-                    new Problem(
-                            Message.UNKNOWN_SETTING,
-                            name,
-                            "is not a setting of this version and has no effect; docs/reference/settings.md lists all settings."));
+            Warnings.log(new Problem(
+                    Message.UNKNOWN_SETTING,
+                    name,
+                    "is not a setting of this version and has no effect; docs/reference/settings.md lists all"
+                            + " settings."));
         }
     }
 

@@ -351,12 +351,13 @@ public final class OutcomeRecorder {
      * for a duplicate from another caller.
      */
     private static Completion withContent(Attempt attempt, Completion completion, Bytes content) {
-        return completion
-                .outcome()
-                .filter(OutcomeWithResponse::isExact)
-                .map(outcome -> amendCompletion(
-                        attempt, completion, plain -> attempt.outcomes().sent(plain, content)))
-                .orElseGet(() -> attempt.call().answered(content));
+        boolean isExact =
+                completion.outcome().filter(OutcomeWithResponse::isExact).isPresent();
+        if (isExact) {
+            return amendCompletion(
+                    attempt, completion, plain -> attempt.outcomes().sent(plain, content));
+        }
+        return attempt.call().answered(content);
     }
 
     /**

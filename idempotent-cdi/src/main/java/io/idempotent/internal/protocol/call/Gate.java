@@ -267,12 +267,16 @@ final class Gate {
      * outcome, a nested call is a duplicate instead. For example, a CDI observer can make one just before the commit.
      */
     private Optional<Attempt> findEnclosingAttempt(Call call, Optional<Attempt> held, boolean joins) {
-        return stack.find(call.digest())
-                .filter(attempt ->
-                        attempt.completion().flatMap(Completion::outcome).isEmpty())
-                .filter(attempt -> joins
-                        ? held.equals(Optional.of(attempt))
-                        : attempt.state().transaction() instanceof TransactionState.None);
+        Optional<Attempt> enclosing = stack.find(call.digest());
+        if (enclosing.isEmpty() || outcomeOf(enclosing.get()).isPresent()) {
+            return Optional.empty();
+        }
+        if (joins) {
+            boolean sharesTransaction = held.equals(enclosing);
+            return sharesTransaction ? enclosing : Optional.empty();
+        }
+        boolean hasNoTransaction = enclosing.get().state().transaction() instanceof TransactionState.None;
+        return hasNoTransaction ? enclosing : Optional.empty();
     }
 
     private static boolean hasReleasedKey(Attempt attempt) {
@@ -288,11 +292,15 @@ final class Gate {
      */
     private Decision replayFromOwnTransaction(Call call, Attempt held, boolean joins) {
         requireSameFingerprint(call, held);
-        Optional<Bytes> outcome = held.completion().flatMap(Completion::outcome);
+        Optional<Bytes> outcome = outcomeOf(held);
         if (joins && outcome.isPresent()) {
             return replay(call, outcome.get());
         }
         throw CallRejections.inProgress(call, call.definition().retryAfter());
+    }
+
+    private static Optional<Bytes> outcomeOf(Attempt attempt) {
+        return attempt.completion().flatMap(Completion::outcome);
     }
 
     private static void requireSameFingerprint(Call call, Attempt held) {

@@ -163,12 +163,11 @@ public final class SqlStore implements DatabaseStore {
             for (Reservation reservation : reservations) {
                 claims.add(newClaim(reservation, presumed, KeyHint.UNKNOWN));
             }
-            return database
-                    .inCallersTransaction(session ->
-                            database.dialect().claimAll(session, XaClaims.checked(database, session, claims)))
-                    .stream()
-                    .map(this::countIfAcquired)
-                    .toList();
+            List<Acquisition> replies = database.inCallersTransaction(session -> {
+                List<Claim> checked = XaClaims.checked(database, session, claims);
+                return database.dialect().claimAll(session, checked);
+            });
+            return replies.stream().map(this::countIfAcquired).toList();
         } catch (Exception failure) {
             return List.of(reportFailedClaim(failure));
         }
@@ -215,11 +214,7 @@ public final class SqlStore implements DatabaseStore {
      * reads again outside the transaction, because the caller's snapshot can be older than the completion.
      */
     private Optional<Acquisition> readSuccess(Reservation reservation) throws SQLException {
-        Session.SqlFunction<Session, Optional<Acquisition>> read = session -> database.dialect()
-                .read(session, reservation.digest())
-                .filter(row -> !row.canBeTakenOver())
-                .map(row -> row.replyTo(reservation))
-                .filter(Acquisition.Succeeded.class::isInstance);
+        Session.SqlFunction<Session, Optional<Acquisition>> read = session -> readSuccessIn(session, reservation);
         Optional<Acquisition> inSnapshot = database.inCallersTransaction(read);
         try {
             return inSnapshot.isPresent() ? inSnapshot : database.read(read);
@@ -227,6 +222,15 @@ public final class SqlStore implements DatabaseStore {
             RedactedSqlError.log(System.Logger.Level.DEBUG, "A completed key could not be read", noSecondConnection);
             return Optional.empty(); // the caller then tries to claim the key, and so learns its state
         }
+    }
+
+    private Optional<Acquisition> readSuccessIn(Session session, Reservation reservation) throws SQLException {
+        Optional<Row> row = database.dialect().read(session, reservation.digest());
+        if (row.isEmpty() || row.get().canBeTakenOver()) {
+            return Optional.empty();
+        }
+        Acquisition reply = row.get().replyTo(reservation);
+        return reply instanceof Acquisition.Succeeded ? Optional.of(reply) : Optional.empty();
     }
 
     @Override

@@ -553,14 +553,15 @@ public final class OutcomeFormat {
         if (!isRejection(failure)) {
             return envelope(OutcomeKind.FAILURE, EMPTY);
         }
-        return isReplayed
-                ? serializeUntilSent(
-                        failure,
-                        () -> encode(
-                                OutcomeKind.REJECTION,
-                                OutcomeKind.CODED_REJECTION,
-                                requireWithinLimit(rejections.write(failure))))
-                : rejected();
+        if (!isReplayed) {
+            return rejected();
+        }
+        return serializeUntilSent(failure, () -> serializeRejection(failure));
+    }
+
+    private Bytes serializeRejection(Throwable failure) {
+        byte[] content = requireWithinLimit(rejections.write(failure));
+        return encode(OutcomeKind.REJECTION, OutcomeKind.CODED_REJECTION, content);
     }
 
     /** Returns an outcome that records that the call ended with a final business error, but not the error's content. */

@@ -83,7 +83,8 @@ class WaitersTest {
     void noPlaceLeft_nobodyWaits() {
         Acquisition first = inProgress();
         waiting.waitUntil(warnings, LIMIT, inProgress(), () -> {
-            assertThat(waiting.waitUntil(warnings, LIMIT, first, this::inProgress)).isSameAs(first);
+            assertThat(waiting.waitUntil(warnings, LIMIT, first, this::inProgress))
+                    .isSameAs(first);
             assertThat(pauses).hasSize(1);
             return mismatch();
         });
