@@ -125,12 +125,12 @@ class WaitersTest {
         Acquisition first = inProgress();
         for (int round = 0; round < 3; round++) {
             Thread.currentThread().interrupt();
-            assertThat(interruptible.until(warnings, LIMIT, first, this::inProgress))
+            assertThat(interruptible.waitUntil(warnings, LIMIT, first, this::inProgress))
                     .isSameAs(first);
             assertThat(Thread.interrupted()).isTrue();
         }
         assertThat(asked).hasValue(1);
-        assertThat(interruptible.until(warnings, LIMIT, first, this::mismatch))
+        assertThat(interruptible.waitUntil(warnings, LIMIT, first, this::mismatch))
                 .as("the place was given back")
                 .isEqualTo(Acquisition.Refused.MISMATCH);
     }
