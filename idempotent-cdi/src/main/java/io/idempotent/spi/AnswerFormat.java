@@ -15,8 +15,10 @@ import org.jspecify.annotations.Nullable;
  * a CDI bean, whose presence shows that the module is deployed. Implementations are thread-safe.
  *
  * @deprecated not for applications: this type connects the library's two jars
+ * @hidden
  */
 @Deprecated(since = "1.1.0")
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
 public interface AnswerFormat {
 
     /**

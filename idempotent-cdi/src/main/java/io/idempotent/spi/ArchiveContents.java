@@ -9,8 +9,10 @@ import java.util.List;
  * class loader identifies the application. The implementation is loaded with {@code ServiceLoader}.
  *
  * @deprecated not for applications: this type connects the library's two jars
+ * @hidden
  */
 @Deprecated(since = "1.1.0")
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
 public interface ArchiveContents {
     /**
      * Searches the application's archive for classes with idempotent methods.

@@ -17,8 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param method returns the first call's result, or throws its replayed exception; used only if the other two
  *     components are empty
  * @deprecated not for applications: this type connects the library's two jars
+ * @hidden
  */
 @Deprecated(since = "1.1.0")
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
 public record Beginning(
         Optional<PendingAnswer> pending, Optional<Bytes> content, Callable<? extends @Nullable Object> method) {
 

@@ -15,8 +15,10 @@ public enum Doubt {
      * Provides the constants of {@link Doubt} under their deprecated names.
      *
      * @deprecated use {@link Doubt}
+     * @hidden
      */
     @Deprecated
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
     public static final class Reason {
         /** An alias of {@link Doubt#FAILED}. */
         public static final Doubt FAILED = Doubt.FAILED;

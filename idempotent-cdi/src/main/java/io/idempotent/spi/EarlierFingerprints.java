@@ -8,8 +8,10 @@ package io.idempotent.spi;
  * match, and are never stored.
  *
  * @deprecated not for applications: this type connects the library's two jars
+ * @hidden
  */
 @Deprecated(since = "1.1.0")
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
 @FunctionalInterface
 public interface EarlierFingerprints {
     /** The instance that never matches, for a call whose fingerprint has always been computed in the same way. */
@@ -23,7 +25,11 @@ public interface EarlierFingerprints {
      */
     Match compare(Fingerprint stored);
 
-    /** The result of a comparison. */
+    /**
+     * The result of a comparison.
+     *
+     * @hidden
+     */
     enum Match {
         /** One of the earlier fingerprints equals the stored fingerprint. */
         SAME,

@@ -22,8 +22,10 @@ import java.util.Optional;
  * @param quotedKeysOnly whether a key without quotes is rejected
  * @param tokenCallers how many callers the token rate limit tracks at once
  * @deprecated not for applications: this type connects the library's two jars, and exposes the token secret
+ * @hidden
  */
 @Deprecated(since = "1.1.0")
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
 public record HttpSettings(
         String keyHeader,
         boolean allowAnonymous,

@@ -12,8 +12,10 @@ import io.idempotent.KeyType;
  * with the request or its resource method returns a response. Thread-safe.
  *
  * @deprecated not for applications: this type connects the library's two jars
+ * @hidden
  */
 @Deprecated(since = "1.1.0")
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
 public interface KeyedOperation {
 
     /**

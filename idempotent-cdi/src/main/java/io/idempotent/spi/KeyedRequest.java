@@ -18,8 +18,10 @@ import java.util.Optional;
  *     if only the operation's retention applies
  * @param earlier the request's fingerprints under earlier rules
  * @deprecated not for applications: this type connects the library's two jars
+ * @hidden
  */
 @Deprecated(since = "1.1.0")
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
 public record KeyedRequest(
         String key,
         String principal,

@@ -9,13 +9,17 @@ import java.util.Optional;
  * Later reports are ignored, because a runtime may run its filters twice. Thread-safe.
  *
  * @deprecated not for applications: this type connects the library's two jars
+ * @hidden
  */
 @Deprecated(since = "1.1.0")
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
 public interface PendingAnswer {
 
     /**
      * Classifies a response by its status. The library uses this to decide whether to store the response or release the
      * key.
+     *
+     * @hidden
      */
     enum Kind {
         /** The request succeeded. */

@@ -9,8 +9,10 @@ package io.idempotent.spi;
  * <p>An injectable bean. Thread-safe.
  *
  * @deprecated not for applications: this type connects the library's two jars
+ * @hidden
  */
 @Deprecated(since = "1.2.0")
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
 public interface RunningRequests {
 
     /**
@@ -31,7 +33,11 @@ public interface RunningRequests {
      */
     boolean rejectsNew();
 
-    /** The handle through which the HTTP module reports the progress of one request. Thread-safe. */
+    /**
+     * The handle through which the HTTP module reports the progress of one request. Thread-safe.
+     *
+     * @hidden
+     */
     interface Request {
 
         /**

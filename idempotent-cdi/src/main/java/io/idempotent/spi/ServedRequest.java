@@ -10,8 +10,10 @@ import org.jspecify.annotations.Nullable;
  * whether the method runs.
  *
  * @deprecated not for applications: this type connects the library's two jars
+ * @hidden
  */
 @Deprecated(since = "1.1.0")
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
 public interface ServedRequest {
 
     /**

@@ -127,8 +127,10 @@ public sealed class Verdict {
      * The class of the verdict that {@link #happened} returns.
      *
      * @deprecated use {@link #happened}
+     * @hidden
      */
     @Deprecated
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
     public static final class Happened extends Verdict {
         /**
          * Creates the verdict.
@@ -145,8 +147,10 @@ public sealed class Verdict {
      * The class of the verdict that {@link #happenedWithoutResult} returns.
      *
      * @deprecated use {@link #happenedWithoutResult}
+     * @hidden
      */
     @Deprecated
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
     public static final class HappenedWithoutResult extends Verdict {
         /**
          * Creates the verdict.
@@ -162,8 +166,10 @@ public sealed class Verdict {
      * The class of the verdict that {@link #didNotHappen} returns.
      *
      * @deprecated use {@link #didNotHappen}
+     * @hidden
      */
     @Deprecated
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
     public static final class DidNotHappen extends Verdict {
         /**
          * Creates the verdict.
@@ -179,8 +185,10 @@ public sealed class Verdict {
      * The class of the verdict that {@link #unknown} returns.
      *
      * @deprecated use {@link #unknown}
+     * @hidden
      */
     @Deprecated
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag @hidden.
     public static final class Unknown extends Verdict {
         /**
          * Creates the verdict.

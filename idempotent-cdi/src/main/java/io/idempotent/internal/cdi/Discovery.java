@@ -35,7 +35,7 @@ import io.idempotent.internal.cdi.check.BeanMethod;
 import io.idempotent.internal.cdi.check.Components;
 import io.idempotent.internal.cdi.check.EnabledInterceptor;
 import io.idempotent.internal.cdi.check.InterceptionCheck;
-import io.idempotent.internal.cdi.runtime.Bootstrap;
+import io.idempotent.internal.cdi.runtime.StartupErrors;
 import io.idempotent.internal.tx.ContainerTransactions;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +95,7 @@ public class Discovery implements Extension {
             // The library's classes were discovered, but from another class loader: a WAR has its own copy of the
             // library. Fail deployment for its idempotent beans, because the container would mix up the proxy classes
             // of the two copies.
-            Bootstrap.failDeployment(discovered.stream()
+            StartupErrors.failDeployment(discovered.stream()
                     .filter(type -> !BeanClassCheck.idempotentMethods(type).isEmpty())
                     .map(InterceptionCheck::secondCopy)
                     .toList());
@@ -168,10 +168,10 @@ public class Discovery implements Extension {
                 Set.copyOf(beans), Set.copyOf(intercepted), Set.copyOf(discovered), Set.copyOf(interceptors));
         components
                 .beansOf(IdempotencyRuntime.class)
-                .forEach(bean -> ((IdempotencyRuntime) instance(bean, container)).deployed(components));
+                .forEach(bean -> ((IdempotencyRuntime) getOrCreateInstance(bean, container)).deployed(components));
     }
 
-    private static <T> T instance(Bean<T> bean, BeanManager container) {
+    private static <T> T getOrCreateInstance(Bean<T> bean, BeanManager container) {
         return container.getContext(bean.getScope()).get(bean, container.createCreationalContext(bean));
     }
 }

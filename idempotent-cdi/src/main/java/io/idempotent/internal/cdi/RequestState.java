@@ -68,7 +68,7 @@ public class RequestState implements Handover {
      *
      * @param state a client proxy, whose request scope may be inactive
      */
-    static Optional<Offer> offered(RequestState state, Method called) {
+    static Optional<Offer> takeOffer(RequestState state, Method called) {
         try {
             return state.take(called);
         } catch (ContextNotActiveException noRequest) {
@@ -77,9 +77,12 @@ public class RequestState implements Handover {
     }
 
     synchronized Optional<Offer> take(Method called) {
-        Optional<Offer> found = offer.filter(any -> isServedBy(called));
-        found.ifPresent(taken -> offer = Optional.of(new Offer(taken.request(), taken.caller(), false)));
-        return found;
+        if (offer.isEmpty() || !isServedBy(called)) {
+            return Optional.empty();
+        }
+        Offer taken = offer.get();
+        offer = Optional.of(new Offer(taken.request(), taken.caller(), false));
+        return Optional.of(taken);
     }
 
     @Override
@@ -103,19 +106,20 @@ public class RequestState implements Handover {
      *
      * @param state a client proxy, whose request scope may be inactive
      */
-    static Optional<RequestAttempt> joined(RequestState state, Operation operation, Method called) {
+    static Optional<RequestAttempt> joinAttempt(RequestState state, Operation operation, Method called) {
         try {
             return state.join(operation, called);
         } catch (ContextNotActiveException noRequest) {
-            return withoutRequest(operation, called);
+            return requireNoKey(operation, called);
         }
     }
 
     synchronized Optional<RequestAttempt> join(Operation operation, Method called) {
-        return isServedBy(called)
-                        && (requestAttempt.isEmpty() || requestAttempt.get().join())
-                ? requestAttempt
-                : withoutRequest(operation, called);
+        if (isServedBy(called)
+                && (requestAttempt.isEmpty() || requestAttempt.get().join())) {
+            return requestAttempt;
+        }
+        return requireNoKey(operation, called);
     }
 
     /**
@@ -157,7 +161,7 @@ public class RequestState implements Handover {
         return operation.definition().isOnMethod() || new BeanMethod(called, called.getDeclaringClass()).needsKey();
     }
 
-    private static Optional<RequestAttempt> withoutRequest(Operation operation, Method called) {
+    private static Optional<RequestAttempt> requireNoKey(Operation operation, Method called) {
         if (takesKey(operation, called)) {
             throw IdempotencyException.of(
                     Refusal.INVALID_OPERATION,

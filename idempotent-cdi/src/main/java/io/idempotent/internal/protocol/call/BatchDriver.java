@@ -40,6 +40,7 @@ import io.idempotent.internal.protocol.store.LayeredStore;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
+import io.idempotent.spi.IdempotencyStore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -187,12 +188,12 @@ public final class BatchDriver {
      * Probes the store after a failure, and returns whether it is unavailable. Returns false if no item has started.
      */
     public boolean isStoreUnavailable() {
-        return attempts.stream()
-                .limit(1)
-                .map(Attempt::call)
-                .anyMatch(call -> LayeredStore.innermost(call.configuredStore())
-                        .inspect(call.digest(), any -> true)
-                        .isUnavailable());
+        if (attempts.isEmpty()) {
+            return false;
+        }
+        Call first = attempts.get(0).call();
+        IdempotencyStore store = LayeredStore.innermost(first.configuredStore());
+        return store.inspect(first.digest(), any -> true).isUnavailable();
     }
 
     private List<Integer> runOrRollBack(List<Item> items) throws Exception {
@@ -203,7 +204,7 @@ public final class BatchDriver {
             List<Integer> ran = new ArrayList<>();
             for (Item item : items) {
                 current.set(OptionalInt.of(item.index()));
-                Optional<Gate.Decision> decision = decisionOn(item.call());
+                Optional<Gate.Decision> decision = decideOn(item.call());
                 if (decision.isPresent()) {
                     phase.set(Phase.RUNNING);
                     proceed(decision.get(), item.work(), completion);
@@ -225,12 +226,13 @@ public final class BatchDriver {
     }
 
     private Optional<BatchMarker> markIfKeysAreMissing(List<Item> items) {
-        return items.stream()
-                .map(Item::call)
-                .filter(call -> !call.hasKey())
-                .findFirst()
-                .filter(call -> transactions.get().filter(Transaction::isActive).isPresent())
-                .flatMap(BatchMarker::write);
+        Optional<Call> keyless =
+                items.stream().map(Item::call).filter(call -> !call.hasKey()).findFirst();
+        if (keyless.isPresent()
+                && transactions.get().filter(Transaction::isActive).isPresent()) {
+            return BatchMarker.write(keyless.get());
+        }
+        return Optional.empty();
     }
 
     private Optional<BatchCompletion> beginCompletion(List<Item> items) {
@@ -260,7 +262,7 @@ public final class BatchDriver {
             for (int i = 0; i < decisions.size(); i++) {
                 Item item = sorted.get(i);
                 current.set(OptionalInt.of(item.index()));
-                waiting.put(item.call().digest(), unlessDuplicate(item.call(), decisions.get(i)));
+                waiting.put(item.call().digest(), admitUnlessDuplicate(item.call(), decisions.get(i)));
             }
         } catch (StoreUnavailableException | TransactionLostException ofAllItems) {
             current.set(OptionalInt.empty());
@@ -273,14 +275,15 @@ public final class BatchDriver {
      * were decided when the batch began. A call is decided only now if it has no key, if an earlier item has the same
      * key, or if the transaction held the key before the batch began.
      */
-    private Optional<Gate.Decision> decisionOn(Call call) throws Exception {
+    private Optional<Gate.Decision> decideOn(Call call) throws Exception {
         if (!waiting.containsKey(call.digest())) {
-            return unlessDuplicate(call, () -> gate.admit(call, Gate.Entry.BATCH_ITEM, begin));
+            return admitUnlessDuplicate(call, () -> gate.admit(call, Gate.Entry.BATCH_ITEM, begin));
         }
         return waiting.remove(call.digest());
     }
 
-    private Optional<Gate.Decision> unlessDuplicate(Call call, Supplier<Gate.Decision> admission) throws Exception {
+    private Optional<Gate.Decision> admitUnlessDuplicate(Call call, Supplier<Gate.Decision> admission)
+            throws Exception {
         Gate.Decision decision;
         try {
             decision = admission.get();

@@ -2,12 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol.store;
 
+import java.util.List;
 import java.util.Optional;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.internal.support.settings.Problem;
-import io.idempotent.internal.support.types.RemoteCause;
 
 /** Reports that a store is unavailable because of its configuration, so that retrying cannot help. */
 public final class MisconfiguredStoreException extends IllegalStateException {
@@ -29,7 +29,11 @@ public final class MisconfiguredStoreException extends IllegalStateException {
                         Refusal.INVALID_OPERATION, operation, String.valueOf(cause.getMessage()), null));
     }
 
+    /** A failed check of a transaction can take this exception outside a rejection to a client that lacks its class. */
     private Object writeReplace() {
-        return RemoteCause.of(this);
+        Exception plain = new Exception(toString());
+        plain.setStackTrace(getStackTrace());
+        List.of(getSuppressed()).forEach(plain::addSuppressed);
+        return plain;
     }
 }

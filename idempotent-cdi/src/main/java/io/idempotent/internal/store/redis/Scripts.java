@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.idempotent.internal.support.settings.TablePrefix;
 import io.idempotent.spi.Bytes;
@@ -55,6 +54,20 @@ final class Scripts {
 
     private static final Digest NO_IDENTITY = new Digest(Bytes.of(new byte[Digest.LENGTH]));
 
+    /** The names of the Lua files beside this class. */
+    private static final List<String> NAMES = List.of(
+            "acquire",
+            "read",
+            "complete",
+            "amend",
+            "release",
+            "renew",
+            "evict",
+            "expire",
+            "overwrite",
+            "save-second",
+            "find-second");
+
     private final String prefix;
     private final Digest identity;
     private final Map<String, Script> scripts;
@@ -67,22 +80,9 @@ final class Scripts {
 
     static Scripts load(String prefix) {
         requirePrefix(prefix);
-        return new Scripts(
-                prefix,
-                NO_IDENTITY,
-                Stream.of(
-                                "acquire",
-                                "read",
-                                "complete",
-                                "amend",
-                                "release",
-                                "renew",
-                                "evict",
-                                "expire",
-                                "overwrite",
-                                "save-second",
-                                "find-second")
-                        .collect(Collectors.toUnmodifiableMap(name -> name, name -> Script.of(read(name)))));
+        Map<String, Script> byName =
+                NAMES.stream().collect(Collectors.toUnmodifiableMap(name -> name, name -> Script.of(read(name))));
+        return new Scripts(prefix, NO_IDENTITY, byName);
     }
 
     static String read(String name) {
@@ -292,19 +292,23 @@ final class Scripts {
 
     Step complete(Hold hold, Bytes outcome, Duration retention) {
         return transition(
-                "complete", hold, List.of(PackedRecord.inProgress(hold), completed(hold, outcome), millis(retention)));
+                "complete",
+                hold,
+                List.of(PackedRecord.inProgress(hold), packCompletedRecord(hold, outcome), millis(retention)));
     }
 
     Step amend(Hold hold, Bytes outcome) {
-        return transition("amend", hold, List.of(PackedRecord.inProgress(hold), completed(hold, outcome)));
+        return transition("amend", hold, List.of(PackedRecord.inProgress(hold), packCompletedRecord(hold, outcome)));
     }
 
     Step release(Hold hold) {
-        return transition("release", hold, List.of(PackedRecord.inProgress(hold), completed(hold, Bytes.empty())));
+        return transition(
+                "release", hold, List.of(PackedRecord.inProgress(hold), packCompletedRecord(hold, Bytes.empty())));
     }
 
     Step expire(Hold hold) {
-        return transition("expire", hold, List.of(PackedRecord.inProgress(hold), completed(hold, Bytes.empty())));
+        return transition(
+                "expire", hold, List.of(PackedRecord.inProgress(hold), packCompletedRecord(hold, Bytes.empty())));
     }
 
     Step evict(Hold hold) {
@@ -318,7 +322,7 @@ final class Scripts {
                 List.of(PackedRecord.inProgress(hold), PackedRecord.marker(hold), millis(retention)));
     }
 
-    private byte[] completed(Hold hold, Bytes outcome) {
+    private byte[] packCompletedRecord(Hold hold, Bytes outcome) {
         return identity.equals(NO_IDENTITY) ? PackedRecord.succeeded(hold, outcome) : PackedRecord.marker(hold);
     }
 

@@ -169,8 +169,8 @@ public record Row(
         }
         Optional<ChildKeyUse> noted = outcome.flatMap(ChildKeyUse::read);
         // If the row that is taken over still says "in progress", its attempt has lost its lease, for example in a
-        // crash.
-        // That attempt never recorded which child keys it sent, so it may have sent any of them with its payload.
+        // crash. That attempt never recorded which child keys it sent, so it may have sent any of them with its
+        // payload.
         ChildKeyUse.Entry unreported =
                 new ChildKeyUse.Entry(OptionalLong.empty(), false, fingerprint, secondFingerprint);
         return state == State.IN_PROGRESS ? ChildKeyUse.appended(noted, Stream.of(unreported)) : noted;
@@ -353,7 +353,7 @@ public record Row(
         }
         StringBuilder sanitized = new StringBuilder();
         text.codePoints()
-                .map(character -> storable(character) ? character : REPLACEMENT)
+                .map(character -> isStorable(character) ? character : REPLACEMENT)
                 .takeWhile(character -> sanitized.length() + Character.charCount(character) <= length)
                 .forEach(sanitized::appendCodePoint);
         return new Text(sanitized.toString(), length);
@@ -365,14 +365,14 @@ public record Row(
      */
     private static boolean isPlain(String text) {
         for (int i = 0; i < text.length(); i++) {
-            if (!storable(text.charAt(i))) {
+            if (!isStorable(text.charAt(i))) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean storable(int character) {
+    private static boolean isStorable(int character) {
         return !Character.isISOControl(character) && Character.getType(character) != Character.SURROGATE;
     }
 
@@ -520,7 +520,7 @@ public record Row(
         public static FencingToken of(Hold hold) {
             long number = hold.fence()
                     .orElseThrow(() ->
-                            new IllegalArgumentException("A hold without a fencing token is not from this" + " store"));
+                            new IllegalArgumentException("A hold without a fencing token is not from this store"));
             return new FencingToken(number >> ATTEMPT_BITS, (int) (number & MAX_ATTEMPT));
         }
 

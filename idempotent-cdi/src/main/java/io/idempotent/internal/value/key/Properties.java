@@ -60,12 +60,12 @@ final class Properties {
         }
         methods.stream().filter(method -> isGetter(method, "get")).forEach(this::addUnderFieldName);
         // Do not read the fields of a lazy proxy. They stay empty, so all proxies would have the same key.
-        boolean isProxy = Weaving.isLazyProxy(type);
-        types.stream()
-                .filter(each -> !isProxy)
-                .flatMap(each -> DeclaredTypes.fields(each).stream())
-                .filter(Properties::isOpen)
-                .forEach(field -> add(field.getName(), field));
+        if (!Weaving.isLazyProxy(type)) {
+            types.stream()
+                    .flatMap(each -> DeclaredTypes.fields(each).stream())
+                    .filter(Properties::isOpen)
+                    .forEach(field -> add(field.getName(), field));
+        }
         methods.stream()
                 .filter(method -> isFluent(method) || (type.isInterface() && isInterfaceAccessor(method)))
                 .forEach(method -> add(method.getName(), method));
@@ -178,7 +178,7 @@ final class Properties {
 
     /** Returns the declared type of a property, with its type variables resolved against the owner's type. */
     Type type(String name, Type owner) {
-        Member reader = reader(name);
+        Member reader = requireReader(name);
         return DeclaredTypes.resolved(
                 reader instanceof Method method ? method.getGenericReturnType() : ((Field) reader).getGenericType(),
                 owner);
@@ -186,7 +186,7 @@ final class Properties {
 
     @Nullable
     Object read(Object bean, String name) {
-        Member reader = reader(name);
+        Member reader = requireReader(name);
         try {
             return reader instanceof Method method ? method.invoke(bean) : ((Field) reader).get(bean);
         } catch (InvocationTargetException failure) {
@@ -196,7 +196,7 @@ final class Properties {
         }
     }
 
-    private Member reader(String name) {
+    private Member requireReader(String name) {
         Member reader = readers.get(name);
         if (reader == null) {
             throw new IllegalStateException("There is no such property");
