@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent;
 
+import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
@@ -12,11 +13,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a server-rendered form a random id, which is the same for all submissions of that form. Bind a hidden field to
- * this bean, inject the bean, and pass {@link #submittedId()} to an idempotent method as its key.
+ * this bean, inject the bean, and pass {@link #submittedId()} to an idempotent method as its key. If the thing
+ * that is ordered has an id of its own, such as a basket, use that id as the key instead.
  *
  * <pre>{@code
- * <h:inputHidden value="#{idempotentForm.hiddenField}"/>
+ * <h:inputHidden id="formId" value="#{idempotentForm.hiddenField}"/>
  * }</pre>
+ *
+ * <p>In Faces, each {@code h:inputHidden} has its own id, and keeps it through every redraw whose request posts the
+ * field. A redraw by another form's request makes it a new form. The view does not store the id, because the server
+ * cannot know whether the last response has arrived, and a used id in a new form would lose an order. Outside Faces, a
+ * request renders only one id.
  *
  * <p>The bean is request-scoped, so concurrent submissions cannot change each other's ids. A bean of any scope can
  * inject it. A servlet or an MVC controller calls {@link #setHiddenField} with the request's parameter.
@@ -32,7 +39,9 @@ public class IdempotentForm {
     private static final Pattern ID = Pattern.compile("[\\w-]{1,64}");
 
     private volatile @Nullable String submittedId;
+    private volatile @Nullable FacesField submittedField;
     private volatile @Nullable String renderedId;
+    private volatile boolean isRenewed;
 
     /** Creates the bean. Only the container and unit tests call this constructor. */
     public IdempotentForm() {
@@ -50,33 +59,38 @@ public class IdempotentForm {
         if (id == null) {
             throw new IllegalStateException("The request has submitted no valid form id. Put"
                     + " <h:inputHidden value=\"#{idempotentForm.hiddenField}\"/> into the form. Its button must not be"
-                    + " immediate, and with Ajax it needs execute=\"@form\". Without Faces, first pass the field's"
-                    + " value to IdempotentForm.setHiddenField.");
+                    + " immediate, and with Ajax it needs execute=\"@form\" (PrimeFaces: process=\"@form\")."
+                    + " Without Faces, first pass the field's value to IdempotentForm.setHiddenField.");
         }
         return id;
     }
 
     /**
      * Gives the form in this request's response a new id, so that its next submission is a new call. The result of
-     * {@link #submittedId()} does not change.
+     * {@link #submittedId()} does not change. An Ajax response renders the hidden field if that has an {@code id}
+     * attribute.
+     *
+     * <p><b>After a success, also empty a required input and render the form,</b> or redirect instead. Otherwise the
+     * second half of a double click submits the same values with the new id, and orders twice.
      */
     public void renew() {
         renderedId = null;
+        isRenewed = true;
+        FacesField field = submittedField;
+        if (field != null) {
+            field.redraw();
+        }
     }
 
     /**
      * Returns the value that the page renders into its hidden field. <b>Do not use it as a key</b>, because it can be a
      * new id. It needs no escaping in HTML.
      *
-     * @return the submitted id; or a new one if the request has none, or after {@link #renew()}
+     * @return the id that the request has posted for this field; or a new one if it has none, or after {@link #renew()}
      */
     public String getHiddenField() {
-        String id = renderedId;
-        if (id == null) {
-            id = UUID.randomUUID().toString();
-            renderedId = id;
-        }
-        return id;
+        FacesField field = FacesField.findCurrent();
+        return field == null ? chooseIdOfRequest() : chooseIdOf(field);
     }
 
     /**
@@ -85,7 +99,44 @@ public class IdempotentForm {
      * @param value up to 64 ASCII letters, digits, hyphens and underscores. Any other value counts as no id
      */
     public void setHiddenField(@Nullable String value) {
-        submittedId = value != null && ID.matcher(value).matches() ? value : null;
+        submittedId = parseId(value);
+        submittedField = FacesField.findCurrent();
         renderedId = submittedId;
+        isRenewed = false;
+    }
+
+    private String chooseIdOfRequest() {
+        String id = renderedId;
+        if (id == null) {
+            id = UUID.randomUUID().toString();
+            renderedId = id;
+        }
+        return id;
+    }
+
+    private String chooseIdOf(FacesField field) {
+        String retained = isRenewed ? null : findRetainedId(field);
+        return retained != null ? retained : UUID.randomUUID().toString();
+    }
+
+    private @Nullable String findRetainedId(FacesField field) {
+        String submitted = submittedId;
+        FacesField source = submittedField;
+        if (submitted != null && source == null) {
+            // The application has set the id itself.
+            return submitted;
+        }
+        String posted = parseId(field.postedValue());
+        boolean isOnNextPage = source != null && !source.viewId().equals(field.viewId());
+        if (posted == null && submitted != null && isOnNextPage) {
+            // A reload of a wizard's next page posts the previous page again, and must find the same id.
+            byte[] name = (submitted + " " + field.clientId()).getBytes(StandardCharsets.UTF_8);
+            return UUID.nameUUIDFromBytes(name).toString();
+        }
+        return posted;
+    }
+
+    private static @Nullable String parseId(@Nullable String value) {
+        return value != null && ID.matcher(value).matches() ? value : null;
     }
 }

@@ -3,48 +3,45 @@
 package shop;
 
 import java.io.Serializable;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
 
 import jakarta.enterprise.context.SessionScoped;
-import jakarta.enterprise.event.Event;
-import jakarta.enterprise.event.Observes;
-import jakarta.enterprise.event.TransactionPhase;
-import jakarta.inject.Inject;
 import jakarta.inject.Named;
 
-/** The articles that a customer has chosen and not yet ordered. */
+/** The articles that a customer has chosen and not yet ordered, and the key of their order. */
 @Named
 @SessionScoped
 public class Basket implements Serializable {
-    private static final long serialVersionUID = 1L;
+    private static final long serialVersionUID = 2L;
 
-    record Taken(List<String> articles, List<String> basket) {}
+    public record Snapshot(UUID id, Map<String, Integer> quantities) {}
 
-    @Inject
-    @SuppressWarnings("serial") // The container's events are serializable.
-    Event<Taken> taken;
+    private final TreeMap<String, Integer> quantities = new TreeMap<>();
+    private UUID id = UUID.randomUUID();
+    private UUID orderedId = id;
 
-    private final CopyOnWriteArrayList<String> articles = new CopyOnWriteArrayList<>();
-
-    public void add(String article) {
-        articles.add(article);
+    /** A resubmission finds the basket empty, and gets the key of the last order. */
+    public synchronized Snapshot takeSnapshot() {
+        return new Snapshot(quantities.isEmpty() ? orderedId : id, Map.copyOf(quantities));
     }
 
-    public List<String> getArticles() {
-        return List.copyOf(articles);
+    /** Subtracts each order once. Whatever was added during the order stays, under a new key. */
+    public synchronized void subtract(Snapshot ordered) {
+        if (ordered.id().equals(id)) {
+            orderedId = id;
+            id = UUID.randomUUID();
+            quantities.replaceAll((article, count) -> count - ordered.quantities().getOrDefault(article, 0));
+            quantities.values().removeIf(count -> count <= 0);
+        }
     }
 
-    /** Empties the basket at once, so that another tab cannot order it too. Call this in the order's transaction. */
-    public synchronized List<String> take() {
-        List<String> all = List.copyOf(articles);
-        all.forEach(articles::remove);
-        taken.fire(new Taken(all, articles));
-        return all;
+    public synchronized void add(String article) {
+        quantities.merge(article, 1, Integer::sum);
     }
 
-    /** This observer is static, because a timeout can roll back on a thread that has no session. */
-    static void putBack(@Observes(during = TransactionPhase.AFTER_FAILURE) Taken failed) {
-        failed.basket().addAll(failed.articles());
+    public synchronized Map<String, Integer> getQuantities() {
+        return new TreeMap<>(quantities);
     }
 }

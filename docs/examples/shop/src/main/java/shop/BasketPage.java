@@ -8,10 +8,9 @@ import jakarta.faces.view.ViewScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 
-import io.idempotent.IdempotentForm;
 import io.idempotent.OperationInProgressException;
 
-/** The bean of {@code basket.xhtml}. It can be view-scoped, because it does not store the form's id. */
+/** The bean of {@code basket.xhtml}. It can be view-scoped, because the basket has the key. */
 @Named
 @ViewScoped
 @SuppressWarnings("serial") // The injected fields contain the container's serializable proxies.
@@ -22,16 +21,18 @@ public class BasketPage implements Serializable {
     Orders orders;
 
     @Inject
-    IdempotentForm form;
+    Basket basket;
 
     private String message;
 
     public String submit() {
         try {
-            return "placed?faces-redirect=true&confirmation=" + orders.placeBasket(form.submittedId());
+            Orders.Receipt receipt = orders.placeBasket(basket.takeSnapshot());
+            basket.subtract(receipt.basket());
+            return "placed?faces-redirect=true&confirmation=" + receipt.order();
         } catch (OperationInProgressException running) {
             message = "Not confirmed yet. Submit this form again to get your confirmation.";
-        } catch (EmptyBasketException rejected) {
+        } catch (EmptyBasketException | OutOfStockException rejected) {
             message = rejected.getMessage();
         }
         return null;

@@ -12,7 +12,7 @@ import io.idempotent.IdempotentForm;
 import io.idempotent.KeyReusedException;
 import io.idempotent.OperationInProgressException;
 
-/** The bean of the Faces forms, {@code checkout.xhtml} and {@code quick-order.xhtml}. */
+/** The bean of the Faces forms that have no basket. */
 @Named
 @RequestScoped
 public class Checkout {
@@ -32,13 +32,39 @@ public class Checkout {
             return "placed?faces-redirect=true&confirmation=" + order;
         } catch (KeyReusedException changed) {
             form.renew();
-            message = "This form was already submitted with other values. Submit it again to place a second order.";
+            article = null; // Otherwise a double click would skip this message.
+            message = "This form was already submitted with other values. Fill it in again to place a second order.";
         } catch (OperationInProgressException running) {
             message = "Not confirmed yet. Submit this form again to get your confirmation.";
         } catch (OutOfStockException rejected) {
             message = rejected.getMessage();
         }
         return null;
+    }
+
+    public void submitAndStay() {
+        try {
+            message = "Ordered: " + orders.place(form.submittedId(), new Orders.Form(article, amount));
+            form.renew();
+            article = null; // This input is required, so the second half of a double click is invalid.
+        } catch (KeyReusedException changed) {
+            form.renew();
+            article = null;
+            message = "This form was already submitted with other values. Fill it in again to place a second order.";
+        } catch (OperationInProgressException running) {
+            message = "Not confirmed yet. Submit this form again to get your confirmation.";
+        } catch (OutOfStockException rejected) {
+            message = rejected.getMessage();
+        }
+    }
+
+    public String submitRow(String row) {
+        try {
+            return "placed?faces-redirect=true&confirmation=" + orders.placeRow(form.submittedId(), row);
+        } catch (OperationInProgressException running) {
+            message = "Not confirmed yet. Click again to get your confirmation.";
+            return null;
+        }
     }
 
     public String submitQuickOrder() {

@@ -3,10 +3,9 @@
 package shop;
 
 import java.math.BigDecimal;
-import java.util.List;
+import java.util.TreeSet;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
@@ -14,18 +13,17 @@ import jakarta.transaction.Transactional;
 import io.idempotent.Idempotent;
 import io.idempotent.WhenInProgress;
 
-/** Places the orders of the forms. Each method returns the order's id. */
+/** Places the orders of the forms. Each result has the order's id. */
 @ApplicationScoped
 public class Orders {
     private static final BigDecimal STOCK = BigDecimal.valueOf(100);
 
     public record Form(String article, BigDecimal amount) {}
 
+    public record Receipt(long order, Basket.Snapshot basket) {}
+
     @PersistenceContext
     EntityManager entities;
-
-    @Inject
-    Basket basket;
 
     /** The key is the id of a form that the server has rendered. */
     @Transactional
@@ -39,15 +37,24 @@ public class Orders {
         return book(form);
     }
 
-    /** The basket is no payload, because it is already empty when a resubmission arrives. */
+    /** The article is a part of the key, so that the rows of a list can share a form. */
     @Transactional
-    @Idempotent(name = "order-basket", key = "#{formId}", whenInProgress = WhenInProgress.WAIT, waitLimit = "20s")
-    public long placeBasket(String formId) {
-        List<String> articles = basket.take();
-        if (articles.isEmpty()) {
+    @Idempotent(name = "order-row", key = {"#{formId}", "#{article}"}, whenInProgress = WhenInProgress.WAIT, waitLimit = "20s")
+    public long placeRow(String formId, String article) {
+        return book(new Form(article, BigDecimal.ONE));
+    }
+
+    /** The articles are no payload, because the basket is already empty when a resubmission arrives. */
+    @Transactional
+    @Idempotent(name = "place-basket", key = "#{basket.id}", whenInProgress = WhenInProgress.WAIT, waitLimit = "20s")
+    public Receipt placeBasket(Basket.Snapshot basket) {
+        if (basket.quantities().isEmpty()) {
             throw new EmptyBasketException();
         }
-        return book(new Form(String.join(", ", articles), BigDecimal.ONE));
+        String articles = String.join(", ", new TreeSet<>(basket.quantities().keySet()));
+        int total = basket.quantities().values().stream().reduce(0, Integer::sum);
+        long order = book(new Form(articles, BigDecimal.valueOf(total)));
+        return new Receipt(order, basket);
     }
 
     /** The key is the customer and the form's content, for five seconds. */

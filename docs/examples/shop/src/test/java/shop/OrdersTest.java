@@ -3,17 +3,15 @@
 package shop;
 
 import java.math.BigDecimal;
-import java.util.List;
+import java.util.Map;
 
 import jakarta.inject.Inject;
-import jakarta.transaction.UserTransaction;
 
 import io.idempotent.KeyReusedException;
 import io.idempotent.junit.IdempotentTest;
 import io.idempotent.testkit.Deliveries;
 import org.junit.jupiter.api.Test;
 
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -29,9 +27,6 @@ class OrdersTest {
     @Inject
     Basket basket;
 
-    @Inject
-    UserTransaction transaction;
-
     @Test
     void orderAndKey_commitTogether() throws Exception {
         Deliveries.crashBeforeCommit(() -> orders.place("form-1", new Orders.Form("tea", BigDecimal.TEN)));
@@ -42,18 +37,37 @@ class OrdersTest {
     }
 
     @Test
-    void basket_getsItsArticlesBack_afterATransactionTimeout() throws Exception {
+    void basket_isOrderedOnce_andAnEqualBasketIsAnotherOrder() {
+        assertThrows(EmptyBasketException.class, this::orderBasket);
         basket.add("tea");
-        transaction.setTransactionTimeout(1);
-        transaction.begin();
-        try {
-            assertEquals(List.of("tea"), basket.take());
+        long first = orderBasket();
+        assertEquals(first, orderBasket());
+        assertEquals(1, ledger.rows("tea"));
 
-            await().pollInSameThread().untilAsserted(() -> assertEquals(List.of("tea"), basket.getArticles()));
-        } finally {
-            transaction.setTransactionTimeout(0);
-            transaction.rollback();
-        }
+        basket.add("tea");
+        orderBasket();
+        assertEquals(2, ledger.rows("tea"));
+    }
+
+    @Test
+    void articlesThatAreAddedDuringAnOrder_stayInTheBasket() {
+        basket.add("tea");
+        Orders.Receipt slowClick = orders.placeBasket(basket.takeSnapshot());
+        basket.add("tea");
+        basket.add("milk");
+
+        assertEquals(slowClick.order(), orderBasket());
+        basket.subtract(slowClick.basket());
+        assertEquals(Map.of("tea", 1, "milk", 1), basket.getQuantities());
+
+        orderBasket();
+        assertEquals(1, ledger.rows("milk, tea"));
+    }
+
+    private long orderBasket() {
+        Orders.Receipt receipt = orders.placeBasket(basket.takeSnapshot());
+        basket.subtract(receipt.basket());
+        return receipt.order();
     }
 
     @Test

@@ -23,6 +23,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.transaction.Transactional;
 
 import io.idempotent.Idempotent;
+import io.idempotent.IdempotentForm;
 import io.idempotent.Recovery;
 import io.idempotent.internal.cdi.Beans;
 import io.idempotent.spi.ResultCodec;
@@ -70,6 +71,9 @@ class WithoutLibrariesTest {
                 System.out.println("booked " + desk.book("a") + desk.book("a") + desk.book("b"));
                 System.out.println("later " + desk.bookLater("a").join()
                         + desk.bookLater("a").join());
+                IdempotentForm form = new IdempotentForm();
+                form.setHiddenField("first");
+                System.out.println("form " + form.getHiddenField());
             }
             System.exit(0);
         }
@@ -143,8 +147,8 @@ class WithoutLibrariesTest {
     void databaseAlone_deduplicates_withoutAnyOptionalLibrary() throws Exception {
         assertThat(run(
                         Program.class,
-                        "redisson|netty|opentelemetry|micrometer|prometheus|microprofile-health|mutiny|vertx"))
-                .contains("booked 112", "later 33");
+                        "redisson|netty|opentelemetry|micrometer|prometheus|microprofile-health|mutiny|vertx|faces"))
+                .contains("booked 112", "later 33", "form first");
     }
 
     @Test

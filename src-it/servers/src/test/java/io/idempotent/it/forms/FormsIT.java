@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import io.idempotent.it.browser.Browser;
 import io.idempotent.it.browser.WebDriverPage;
 import io.idempotent.testing.Page;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -37,29 +38,26 @@ class FormsIT {
     @BeforeAll
     static void start(TestInfo test) throws IOException {
         browser = Browser.start(test);
-        shop = new RunningShop();
+        shop = RunningShop.startWithMojarra();
     }
 
-    static Stream<Arguments> cells() {
-        return Stream.of(Situation.values())
-                .flatMap(situation -> Stream.of(Form.values()).map(form -> Arguments.of(situation, form)));
-    }
-
-    @ParameterizedTest(name = "{0} on {1}")
-    @MethodSource("cells")
-    void eachIntendedOrder_isOneRow(Situation situation, Form form) {
-        shop.query("DELETE FROM booking RETURNING id");
-        try (Visit visit = new Visit(browser, form, shop)) {
-            situation.steps.accept(visit);
-            shop.awaitEndOfOrders();
-            assertThat(shop.query("SELECT orderno FROM booking ORDER BY id"))
-                    .isEqualTo(situation.expectedRows(form.key));
-
-            visit.openForm().order("jam");
+    @Nested
+    class OnMojarra extends FormContract {
+        OnMojarra() {
+            super(FormsIT.shop, browser, form -> true);
         }
-        assertThat(shop.query("SELECT id FROM booking"))
-                .hasSize(situation.expectedRows(form.key).size() + 1);
-        assertThat(shop.log().lines()).noneMatch(line -> line.contains("IDEMPOTENT-78"));
+    }
+
+    @Nested
+    class OnMyFaces extends FormContract {
+        OnMyFaces() throws IOException {
+            super(RunningShop.startWithMyFaces(), browser, form -> form.isFaces() && form.key != Form.Key.CONTENT);
+        }
+
+        @AfterAll
+        void stopServer() {
+            this.shop.close();
+        }
     }
 
     @Nested
@@ -84,75 +82,6 @@ class FormsIT {
     }
 
     @Test
-    void basket_isOrderedOnce_andAnOldFormLeavesTheNextBasketAlone() {
-        shop.query("DELETE FROM booking RETURNING id");
-        try (Visit visit = new Visit(browser, Form.FACES_WITH_ID, shop)) {
-            Tab first = visit.openForm().visit("basket.xhtml").click("add:tea").visit("basket.xhtml");
-            first.click().confirms("tea").back(1).click().confirms("tea");
-
-            Tab second = visit.openForm()
-                    .visit("basket.xhtml")
-                    .click()
-                    .shows("basket is empty")
-                    .click("add:milk");
-            first.back(1).click().confirms("tea");
-            second.click().confirms("milk");
-        }
-        assertThat(shop.query("SELECT orderno FROM booking ORDER BY id")).containsExactly("tea", "milk");
-    }
-
-    @Test
-    void basket_belongsToOneTabsOrder_andReturnsIfThatOrderFails() throws SQLException {
-        shop.query("DELETE FROM booking RETURNING id");
-        try (Visit visit = new Visit(browser, Form.FACES_WITH_ID, shop)) {
-            Tab first = visit.openForm().visit("basket.xhtml").click("add:tea");
-            Tab second = visit.openForm().visit("basket.xhtml");
-            try (Connection stall = shop.stallOrders()) {
-                first.beginClick();
-                shop.awaitStalledOrder();
-                second.click().shows("basket is empty");
-
-                shop.query("SELECT pg_cancel_backend(pid) FROM pg_locks WHERE NOT granted");
-                assertThat(first.awaitResponse().hasConfirmation()).isFalse();
-                stall.rollback();
-            }
-            second.click().confirms("tea");
-        }
-        assertThat(shop.query("SELECT orderno FROM booking")).containsExactly("tea");
-    }
-
-    /** The first redirect destroys the view's bean while the other submissions are running. */
-    @Test
-    void burstOnAViewScopedPage_getsOneConfirmation() {
-        shop.query("DELETE FROM booking RETURNING id");
-        try (Visit visit = new Visit(browser, Form.FACES_WITH_ID, shop)) {
-            Tab tab = visit.openForm().visit("basket.xhtml").click("add:tea");
-            String responses = tab.browser().text("""
-                    (async () => {
-                      const form = document.forms.order;
-                      const body = new URLSearchParams(new FormData(form, form["order:submit"]));
-                      const submit = async () => (await fetch(form.action, { method: "POST", body })).url;
-                      return (await Promise.all(Array.from({ length: 20 }, submit))).join("\\n");
-                    })()""");
-
-            List<String> orders = shop.query("SELECT id FROM booking");
-            assertThat(orders).hasSize(1);
-            assertThat(responses.lines()).hasSize(20).allMatch(url -> url.endsWith("confirmation=" + orders.get(0)));
-        }
-    }
-
-    @Test
-    void formWithoutItsId_failsWithARemedy() {
-        shop.query("DELETE FROM booking RETURNING id");
-        try (Visit visit = new Visit(browser, Form.FACES_WITH_ID, shop)) {
-            Tab tab = visit.openForm().enter("tea");
-            tab.browser().value("document.getElementById('order:formId').remove()");
-            tab.click().shows("no valid form id");
-        }
-        assertThat(shop.query("SELECT id FROM booking")).isEmpty();
-    }
-
-    @Test
     void recipe_listsExactlyTheExemptions() throws IOException {
         assertThat(Page.source("docs/tasks/form.md")
                         .lines()
@@ -167,12 +96,19 @@ class FormsIT {
 
     private static String tableRow(Situation situation) {
         return Stream.of(Form.Key.values())
-                .map(key -> switch (situation.expectedRows(key).size() - situation.intended.size()) {
-                    case 0 -> "safe";
-                    case 1 -> "**orders twice**";
-                    default -> "**loses an order**";
-                })
+                .map(key -> describeOutcome(situation, key))
                 .collect(Collectors.joining(" | ", "| " + situation.words + " | ", " |"));
+    }
+
+    private static String describeOutcome(Situation situation, Form.Key key) {
+        if (Stream.of(Form.values()).noneMatch(form -> form.key == key && situation.appliesTo(form))) {
+            return "-";
+        }
+        return switch (situation.expectedRows(key).size() - situation.intended.size()) {
+            case 0 -> "safe";
+            case 1 -> "**orders twice**";
+            default -> "**loses an order**";
+        };
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import io.idempotent.it.server.BuildOutputs;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
+import io.idempotent.it.server.OpenLibertyServer;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.ServerProcess;
@@ -32,26 +33,58 @@ import io.idempotent.testing.TestDatabase;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The shop example, built from its sources, on Payara Micro with PostgreSQL and Redis. */
+/** The shop example, built from its sources, on a server with PostgreSQL and Redis. */
 final class RunningShop implements AutoCloseable {
     static final Path SOURCES = Release.project().resolve("docs/examples/shop/src/main");
     static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    private final Pool pool = Pool.of(TestDatabase.POSTGRESQL, false, true);
+    private static final String FORM_CLASSES =
+            ".*/shop/(Basket|BasketPage|Booking|Checkout|Orders|EmptyBasketException|OutOfStockException)[.$].*";
+    private static final String LIBERTY_XML = """
+            <dataSource jndiName="jdbc/shop" type="javax.sql.XADataSource" isolationLevel="TRANSACTION_READ_COMMITTED">
+              <jdbcDriver libraryRef="global" javax.sql.XADataSource="org.postgresql.xa.PGXADataSource"/>
+              <properties.postgresql URL="%s"/>
+            </dataSource>""";
+
+    private final Pool pool;
     private final RedisProcess redis = RedisProcess.started();
-    private final ServerProcess server = new PayaraMicroServer(
-            "Payara Micro 6 forms",
-            "payara-micro",
-            Jdk.from(17),
-            "set resources.jdbc-resource.jdbc/__default.pool-name=" + pool.name());
+    private final ServerProcess server;
     private final URI address;
 
-    RunningShop() throws IOException {
-        Deployment shop = Deployment.of("shop", war(), "api/ledger/none");
+    /** Starts the whole shop on Payara Micro. */
+    static RunningShop startWithMojarra() throws IOException {
+        Pool pool = Pool.of(TestDatabase.POSTGRESQL, false, true);
+        ServerProcess payara = new PayaraMicroServer(
+                "Payara Micro 6 forms",
+                "payara-micro",
+                Jdk.from(17),
+                "set resources.jdbc-resource.jdbc/__default.pool-name=" + pool.name());
+        WebArchive war = buildWar(".*").addClasses(ShopControls.class, AnyResource.class);
+        return new RunningShop(pool, payara, Deployment.of("shop", war, "api/ledger/none"));
+    }
+
+    /** Starts only the Faces forms, without a login, on Open Liberty. */
+    static RunningShop startWithMyFaces() throws IOException {
+        Pool pool = Pool.of(TestDatabase.POSTGRESQL, true, true);
+        ServerProcess liberty =
+                new OpenLibertyServer("Open Liberty forms", Jdk.from(17), LIBERTY_XML.formatted(pool.urlInXml()));
+        WebArchive war = buildWar(FORM_CLASSES);
+        for (String name : List.of("META-INF/persistence.xml", "META-INF/microprofile-config.properties")) {
+            String text = Files.readString(SOURCES.resolve("resources").resolve(name));
+            war.delete("WEB-INF/classes/" + name);
+            war.addAsResource(new StringAsset(text.replace("java:comp/DefaultDataSource", "jdbc/shop")), name);
+        }
+        return new RunningShop(pool, liberty, Deployment.of("shop", war, "checkout.xhtml"));
+    }
+
+    private RunningShop(Pool pool, ServerProcess server, Deployment shop) {
+        this.pool = pool;
+        this.server = server;
         server.provide(pool);
         server.start(
                 Map.of(
@@ -65,7 +98,7 @@ final class RunningShop implements AutoCloseable {
         address = server.address(shop);
     }
 
-    private static WebArchive war() throws IOException {
+    private static WebArchive buildWar(String classPattern) throws IOException {
         Path classes = BuildOutputs.newDirectory("compiled");
         try (Stream<Path> sources = Files.list(SOURCES.resolve("java/shop"))) {
             Page.compile(classes, sources.toList());
@@ -73,9 +106,10 @@ final class RunningShop implements AutoCloseable {
         WebArchive war = Libraries.ownAndRedisson()
                 .addTo(ShrinkWrap.create(WebArchive.class))
                 .merge(TestArchives.read(SOURCES.resolve("webapp")))
-                .addClasses(ShopControls.class, AnyResource.class);
+                .addAsLibrary(BuildOutputs.file("primefaces.jar").toFile());
+        FacesPages.addTo(war);
         TestArchives.addClasses(war, SOURCES.resolve("resources"), ".*");
-        return TestArchives.addClasses(war, classes, ".*");
+        return TestArchives.addClasses(war, classes, classPattern);
     }
 
     int port() {

@@ -12,6 +12,8 @@ import org.assertj.core.api.ThrowingConsumer;
 enum Situation {
     DOUBLE_CLICK_ON_QUICK_ORDER("double-clicks on a quick order", Visit::doubleClickOnQuickOrder, List.of("tea")),
     DOUBLE_CLICK_ON_SLOW_ORDER("double-clicks on a slow order", Visit::doubleClickOnSlowOrder, List.of("tea")),
+    SLOW_DOUBLE_CLICK("clicks again just after the response", Visit::secondClickAfterTheResponse, List.of("tea")),
+    SAME_ORDER_ON_THE_SAME_FORM("fills in the same order again", Visit::sameOrderOnTheSameForm, List.of("tea", "tea")),
     DIFFERENT_ORDER_ON_THE_SAME_FORM(
             "changes the form for a second order", Visit::differentOrderOnTheSameForm, List.of("tea", "milk")),
     SAME_ORDER_LATER("orders the same again later", Visit::sameOrderLater, List.of("tea", "tea")),
@@ -21,12 +23,15 @@ enum Situation {
     LOST_RESPONSE_AND_CLICK(
             "loses the response, and later clicks again", Visit::lostResponseAndClick, List.of("tea"), Key.CONTENT),
     LOST_RESPONSE_AND_RELOAD(
-            "loses the response, and later reloads", Visit::lostResponseAndReload, List.of("tea"), Key.CONTENT),
+            "loses the response, and later reloads", Visit::lostResponseAndReload, List.of("tea"), Key.ID_WITH_AJAX, Key.CONTENT),
+    LOST_RESPONSE_AND_REDRAW("loses the response, and redraws the form", visit -> visit.lostResponseAndRedraw("redraw"), List.of("tea")),
+    LOST_RESPONSE_AND_REDRAW_BY_ANOTHER_FORM("loses the response, and another form redraws this one", visit -> visit.lostResponseAndRedraw("other"), List.of("tea"), Key.ID_WITH_AJAX),
     LOST_RESPONSE_AND_NEW_FORM(
             "loses the response, and later opens a new form",
             Visit::lostResponseAndNewForm,
             List.of("tea"),
             Key.ID,
+            Key.ID_WITH_AJAX,
             Key.CONTENT),
     LOST_RESPONSE_AND_OTHER_TAB(
             "loses the response, and later uses another tab",
@@ -34,6 +39,7 @@ enum Situation {
             List.of("tea"),
             Key.TOKEN,
             Key.ID,
+            Key.ID_WITH_AJAX,
             Key.CONTENT),
     LOST_RESPONSE_AND_DIFFERENT_ORDER(
             "loses the response, and orders something else",
@@ -68,6 +74,19 @@ enum Situation {
         this.steps = steps;
         this.intended = intended;
         this.exempt = Set.of(exempt);
+    }
+
+    /** Neither Ajax nor a basket changes how logins, sessions and tokens work, so those run on the other forms. */
+    boolean appliesTo(Form form) {
+        return switch (this) {
+            case SLOW_DOUBLE_CLICK -> form.stays();
+            case SAME_ORDER_ON_THE_SAME_FORM -> form.stays() && form.hasAjax();
+            case LOST_RESPONSE_AND_REDRAW, LOST_RESPONSE_AND_REDRAW_BY_ANOTHER_FORM -> form.hasAjax();
+            case REJECTED_FORM, OUT_OF_STOCK -> form.hasInputs();
+            case TWO_USERS, LOST_RESPONSE_AND_LOGIN, LOGIN_IN_ANOTHER_TAB, OLD_PAGE, RATE_LIMIT_FOR_TOKENS ->
+                form.hasInputs() && !form.hasAjax();
+            default -> true;
+        };
     }
 
     /** Under an exempt key, a single order is doubled, and one of two is lost. So each exemption must be needed. */

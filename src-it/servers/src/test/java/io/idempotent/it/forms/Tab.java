@@ -4,6 +4,7 @@ package io.idempotent.it.forms;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,9 +18,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** What a customer does and sees in one tab. */
 record Tab(Browser browser, Form form, Network network, RunningShop shop) {
-    private static final String CLICK = "document.querySelector('button, [type=submit]').click()";
+    private static final List<String> ROWS = List.of("tea", "milk", "jam");
+    private static final String BUTTON =
+            "(document.querySelectorAll('[id$=submit]')[window.row ?? 0] ?? document.querySelector('button, [type=submit]'))";
+    private static final String CLICK = "window.awaitedResponses++; " + BUTTON + ".click()";
     private static final String LOADED = "document.readyState === 'complete'";
-    private static final String ARTICLE = "document.querySelector('[name$=article]')";
+    private static final String ARTICLE = BUTTON + ".form.querySelector('[name$=article]')";
+    private static final String AMOUNT = BUTTON + ".form.querySelector('[name$=amount]')";
+    /** A redirect does not count as a response, because the next page must load first. */
+    private static final String COUNT_AJAX_RESPONSES = """
+            window.awaitedResponses = 0;
+            window.realSend ??= XMLHttpRequest.prototype.send;
+            XMLHttpRequest.prototype.send = function (body) {
+              this.addEventListener("loadend", () => {
+                if (!this.responseText.includes("<redirect")) window.awaitedResponses--;
+              });
+              realSend.call(this, body);
+            };
+            null""";
     private static final Pattern CONFIRMATION = Pattern.compile("Ordered: (\\d+)");
 
     /** The browser sends these credentials from now on, as it does after a login in any tab. */
@@ -60,17 +76,25 @@ record Tab(Browser browser, Form form, Network network, RunningShop shop) {
     /** The browser can bring the same page back from its memory, which must then count as the next one. */
     private void markPage() {
         browser.value("window.isLeft = true; addEventListener('pageshow', () => window.isLeft = false)");
+        browser.value(COUNT_AJAX_RESPONSES);
     }
 
+    /** Puts the article into the basket, chooses its row, or types it. */
     Tab enter(String article) {
-        return enter(article, "5");
+        if (form.key == Form.Key.BASKET) {
+            return click("add:" + article).visit("index.html").open();
+        }
+        if (form.hasRows()) {
+            browser.value("window.row = " + ROWS.indexOf(article));
+        }
+        return form.hasInputs() ? enter(article, "5") : this;
     }
 
     /** The amount field then takes any text, so that the server must reject a wrong one. */
     Tab enter(String article, String amount) {
         browser.value(
-                "%s.value = '%s'; void Object.assign(document.querySelector('[name$=amount]'), {type: 'text', value: '%s'})"
-                        .formatted(ARTICLE, article, amount));
+                "%s.value = '%s'; void Object.assign(%s, {type: 'text', value: '%s'})"
+                        .formatted(ARTICLE, article, AMOUNT, amount));
         return this;
     }
 
@@ -88,6 +112,19 @@ record Tab(Browser browser, Form form, Network network, RunningShop shop) {
         return navigate(() -> browser.value("document.getElementById('" + id + "').click()"));
     }
 
+    /** Clicks an Ajax button that orders nothing, and must replace the order's form. */
+    Tab redrawBy(String id) {
+        markPage();
+        browser.value(BUTTON + ".isOld = true; window.awaitedResponses++");
+        browser.value("document.querySelector('[id$=" + id + "]').click()");
+        assertThat(awaitResponse().browser.isTrue("!" + BUTTON + ".isOld")).isTrue();
+        return this;
+    }
+
+    String readFormId() {
+        return browser.text(BUTTON + ".form.querySelector('[name$=formId]').value");
+    }
+
     Tab click() {
         return beginClick().awaitResponse();
     }
@@ -100,12 +137,14 @@ record Tab(Browser browser, Form form, Network network, RunningShop shop) {
 
     /** The page itself clicks again, because the browser takes no command while it waits for a form's response. */
     void clickTwice(Runnable between) {
+        network.sentOrders.set(0);
+        network.respondedOrders.set(0);
         markPage();
         browser.value("%s; void fetch('%s').then(() => { %1$s; window.hasClickedTwice = true; })"
                 .formatted(CLICK, Network.BEFORE_SECOND_CLICK));
         between.run();
         network.secondClick.countDown();
-        if (form.hasScript()) {
+        if (!form.navigates()) {
             browser.await("window.hasClickedTwice");
         } else {
             Eventually.holds(RunningShop.TIMEOUT, () -> network.sentOrders.get() == 2);
@@ -116,21 +155,36 @@ record Tab(Browser browser, Form form, Network network, RunningShop shop) {
         browser.await(
                 form.hasScript()
                         ? "document.querySelector('output').value !== 'Sending'"
-                        : "!window.isLeft && " + LOADED);
+                        : "window.isLeft ? window.awaitedResponses === 0 : " + LOADED);
         return this;
     }
 
     /** Sends the same order after an error: by a click on a page with a script, and otherwise by a reload. */
     Tab retry() {
-        return form.hasScript() ? click() : reload();
+        return form.navigates() ? reload() : click();
     }
 
-    /** Places an order whose response never arrives. The page or the browser must say so. */
+    /** Places an order whose response never arrives. */
     Tab loseResponse(String article) {
+        enter(article);
         network.losesResponses = true;
-        enter(article).click().shows(form.hasScript() ? "Not confirmed" : "ERR_");
+        click().showsFailure();
         network.losesResponses = false;
         return this;
+    }
+
+    /** The page or the browser must report a lost response. Only Ajax in Faces leaves the page as it was. */
+    Tab showsFailure() {
+        if (form.hasAjax()) {
+            assertThat(hasConfirmation()).isFalse();
+            return this;
+        }
+        return shows(form.hasScript() ? "Not confirmed" : "ERR_");
+    }
+
+    /** Submits an earlier order again. The customer fills in a form again, but does not refill a basket. */
+    Tab resubmit(String article) {
+        return form.key == Form.Key.BASKET ? click().confirms(article) : order(article);
     }
 
     Tab order(String article) {
@@ -156,7 +210,7 @@ record Tab(Browser browser, Form form, Network network, RunningShop shop) {
         return CONFIRMATION.matcher(text()).find();
     }
 
-    private String text() {
+    String text() {
         return browser.text("document.body.innerText");
     }
 }

@@ -62,9 +62,10 @@ final class Visit implements AutoCloseable {
         return tab;
     }
 
-    /** A page with a script stays where it is. */
-    private Tab backToForm(Tab tab) {
-        return form.hasScript() ? tab : tab.back(1);
+    /** Without a script or Ajax, the browser has replaced the form with its error page. */
+    private Tab formAfterLostResponse() {
+        Tab tab = afterLostResponse();
+        return form.navigates() ? tab.back(1) : tab;
     }
 
     void doubleClickOnQuickOrder() {
@@ -73,9 +74,15 @@ final class Visit implements AutoCloseable {
         tab.clickTwice(() -> Eventually.holds(RunningShop.TIMEOUT, () -> network.respondedOrders.get() == 1));
         network.responses.countDown();
         tab.awaitResponse().confirms("tea");
-        if (form.hasScript()) {
-            assertThat(tab.click().isEmpty()).isTrue();
-        }
+    }
+
+    void secondClickAfterTheResponse() {
+        Tab tab = openForm().order("tea");
+        assertThat(tab.click().confirms("tea").isEmpty()).isTrue();
+    }
+
+    void sameOrderOnTheSameForm() {
+        openForm().order("tea").order("tea");
     }
 
     void doubleClickOnSlowOrder() throws SQLException {
@@ -89,9 +96,12 @@ final class Visit implements AutoCloseable {
     }
 
     void differentOrderOnTheSameForm() {
-        Tab tab = backToForm(openForm().order("tea"));
-        if (form.key == Form.Key.ID) {
-            tab.enter("milk").click().shows("already submitted");
+        Tab tab = openForm().order("tea");
+        if (!form.stays()) {
+            tab.back(1);
+            if (form.hasOneKeyForAllArticles()) {
+                assertThat(tab.enter("milk").click().shows("already submitted").isEmpty()).isTrue();
+            }
         }
         tab.order("milk");
     }
@@ -130,31 +140,39 @@ final class Visit implements AutoCloseable {
         Eventually.holds(
                 RunningShop.TIMEOUT,
                 () -> tab.awaitResponse().hasConfirmation()
-                        || tab.shows("Not confirmed|ERR_").retry().hasConfirmation());
+                        || tab.showsFailure().retry().hasConfirmation());
         tab.confirms("tea");
     }
 
     void lostResponseAndClick() {
-        backToForm(afterLostResponse()).order("tea");
+        formAfterLostResponse().resubmit("tea");
     }
 
     void lostResponseAndReload() {
         Tab tab = afterLostResponse().reload();
-        (form.hasScript() ? tab.enter("tea").click() : tab).confirms("tea");
+        if (form.navigates()) {
+            tab.confirms("tea");
+        } else {
+            tab.resubmit("tea");
+        }
+    }
+
+    void lostResponseAndRedraw(String button) {
+        afterLostResponse().redrawBy(button).resubmit("tea");
     }
 
     void lostResponseAndNewForm() {
-        afterLostResponse().visit("index.html").open().order("tea");
+        afterLostResponse().visit("index.html").open().resubmit("tea");
     }
 
     void lostResponseAndOtherTab() {
         afterLostResponse();
-        openForm().order("tea");
+        openForm().resubmit("tea");
     }
 
     void lostResponseAndDifferentOrder() {
-        Tab tab = backToForm(afterLostResponse());
-        if (form.key != Form.Key.CONTENT) {
+        Tab tab = formAfterLostResponse();
+        if (form.hasOneKeyForAllArticles()) {
             tab.answer(false)
                     .enter("milk")
                     .click()
@@ -179,7 +197,7 @@ final class Visit implements AutoCloseable {
 
     void backAtOnce() {
         Tab tab = openForm().order("tea");
-        resubmit((form.hasScript() ? tab.visit("index.html") : tab).back(1));
+        resubmit((form.stays() ? tab.visit("index.html") : tab).back(1));
     }
 
     void backAfterOtherPages() {
@@ -189,13 +207,13 @@ final class Visit implements AutoCloseable {
             tab.visit("index.html?page=" + page);
         }
         shop.letMinutesPass();
-        resubmit(tab.back(form.hasScript() ? OTHER_PAGES : OTHER_PAGES + 1));
+        resubmit(tab.back(form.stays() ? OTHER_PAGES : OTHER_PAGES + 1));
     }
 
-    /** An empty token page is a new form. The other forms must recognize the order even if it is typed again. */
+    /** A page that has stayed is empty, and so a new form. The other forms must recognize the order even if it is typed again. */
     private void resubmit(Tab tab) {
-        if (!form.hasScript()) {
-            tab.order("tea");
+        if (!form.stays()) {
+            tab.resubmit("tea");
         } else {
             assertThat(tab.click().isEmpty()).isTrue();
         }
@@ -212,10 +230,14 @@ final class Visit implements AutoCloseable {
     }
 
     void oldPage() {
-        shop.setTokenAge(2);
+        if (form.hasScript()) {
+            shop.setTokenAge(2);
+        }
         // The first page of a session has the session's id in its form, which would outlive the cookie.
         Tab tab = openForm().open();
-        shop.setTokenAge(0);
+        if (form.hasScript()) {
+            shop.setTokenAge(0);
+        }
         endSession();
         if (form.isFaces()) {
             tab.enter("tea").click().shows("expired").open();

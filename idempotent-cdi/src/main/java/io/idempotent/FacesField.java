@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent;
+
+import jakarta.faces.component.UIComponent;
+import jakarta.faces.component.UIViewRoot;
+import jakarta.faces.component.html.HtmlInputHidden;
+import jakarta.faces.context.FacesContext;
+import jakarta.faces.context.PartialViewContext;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A hidden field of a Faces page, during one request. Faces is optional, so only the nested class refers to it.
+ *
+ * @param viewId identifies the page
+ * @param clientId identifies the field on its page, and differs between the rows of a table
+ * @param postedValue what the request has posted for the field, even if Faces does not execute the field
+ * @param hasOwnId whether the page gives the field an id. Otherwise Mojarra renders none, and Ajax cannot find it
+ */
+record FacesField(String viewId, String clientId, @Nullable String postedValue, boolean hasOwnId) {
+    private static final boolean HAS_FACES = hasFaces();
+
+    /** Returns the hidden field that Faces is processing on this thread, if there is one. */
+    static @Nullable FacesField findCurrent() {
+        return HAS_FACES ? Api.findCurrent() : null;
+    }
+
+    /** Adds this field to the components that the response to an Ajax request renders. */
+    void redraw() {
+        if (hasOwnId) {
+            Api.redraw(clientId);
+        }
+    }
+
+    private static boolean hasFaces() {
+        try {
+            Class.forName("jakarta.faces.context.FacesContext", true, FacesField.class.getClassLoader());
+            return true;
+        } catch (ClassNotFoundException | LinkageError absent) {
+            return false;
+        }
+    }
+
+    /** No signature has a type of Faces, because containers inspect the methods of every class in the jar. */
+    private static final class Api {
+        private Api() {}
+
+        static @Nullable FacesField findCurrent() {
+            FacesContext faces = FacesContext.getCurrentInstance();
+            if (faces == null || !(UIComponent.getCurrentComponent(faces) instanceof HtmlInputHidden field)) {
+                return null;
+            }
+            String clientId = field.getClientId(faces);
+            // A link must not choose the id of a new form.
+            String posted = faces.isPostback()
+                    ? faces.getExternalContext().getRequestParameterMap().get(clientId)
+                    : null;
+            boolean hasOwnId = !field.getId().startsWith(UIViewRoot.UNIQUE_ID_PREFIX);
+            return new FacesField(faces.getViewRoot().getViewId(), clientId, posted, hasOwnId);
+        }
+
+        static void redraw(String clientId) {
+            FacesContext faces = FacesContext.getCurrentInstance();
+            if (faces == null) {
+                return;
+            }
+            PartialViewContext response = faces.getPartialViewContext();
+            if (response.isAjaxRequest() && !response.isRenderAll()) {
+                response.getRenderIds().add(clientId);
+            }
+        }
+    }
+}

@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.forms;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.idempotent.it.browser.Browser;
+import io.idempotent.it.browser.WebDriverPage;
+import io.idempotent.testing.Page;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** What the forms must do on every implementation of Faces. The servers take turns, because they share the browser. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Execution(ExecutionMode.SAME_THREAD)
+abstract class FormContract {
+    final RunningShop shop;
+    private final Browser browser;
+    private final List<Form> forms;
+
+    FormContract(RunningShop shop, Browser browser, Predicate<Form> isDeployed) {
+        this.shop = shop;
+        this.browser = browser;
+        this.forms = Stream.of(Form.values()).filter(isDeployed).toList();
+    }
+
+    @BeforeEach
+    void deleteOrders() {
+        shop.query("DELETE FROM booking RETURNING id");
+    }
+
+    Stream<Arguments> cells() {
+        return Stream.of(Situation.values())
+                .flatMap(situation -> forms.stream().filter(situation::appliesTo).map(form -> Arguments.of(situation, form)));
+    }
+
+    @ParameterizedTest(name = "{0} on {1}")
+    @MethodSource("cells")
+    void eachIntendedOrder_isOneRow(Situation situation, Form form) {
+        try (Visit visit = new Visit(browser, form, shop)) {
+            situation.steps.accept(visit);
+            shop.awaitEndOfOrders();
+            assertThat(shop.query("SELECT orderno FROM booking ORDER BY id"))
+                    .isEqualTo(situation.expectedRows(form.key));
+
+            visit.openForm().order("jam");
+        }
+        assertThat(shop.query("SELECT id FROM booking"))
+                .hasSize(situation.expectedRows(form.key).size() + 1);
+        assertThat(shop.log().lines()).noneMatch(line -> line.contains("IDEMPOTENT-78"));
+    }
+
+    @Test
+    void oldBasketPage_ordersTheCurrentBasket_andAReloadedConfirmationOrdersNothing() {
+        try (Visit visit = new Visit(browser, Form.BASKET_WITH_PRIMEFACES, shop)) {
+            Tab first = visit.openForm().click().shows("basket is empty").order("tea");
+            Tab second = visit.openForm().enter("milk");
+            first.reload().confirms("tea");
+
+            first.back(1).redrawBy("redraw").shows("milk=1").click().confirms("milk");
+            second.click().confirms("milk");
+        }
+        assertThat(shop.query("SELECT orderno FROM booking ORDER BY id")).containsExactly("tea", "milk");
+    }
+
+    @Test
+    void articlesThatAreAddedDuringAnOrder_stayInTheBasket() throws SQLException {
+        try (Visit visit = new Visit(browser, Form.BASKET, shop)) {
+            Tab first = visit.openForm().enter("tea");
+            Tab second = visit.openForm();
+            try (Connection stall = shop.stallOrders()) {
+                first.beginClick();
+                shop.awaitStalledOrder();
+                second.enter("tea").enter("milk");
+            }
+            assertThat(first.awaitResponse().confirms("tea").text()).contains("Still in your basket: {milk=1, tea=1}");
+            assertThat(second.click().confirms("milk, tea").text()).doesNotContain("Still");
+        }
+        assertThat(shop.query("SELECT amount::int FROM booking ORDER BY id")).containsExactly("1", "2");
+    }
+
+    @Test
+    void basket_keepsItsArticles_ifItsOrderFails() throws SQLException {
+        try (Visit visit = new Visit(browser, Form.BASKET, shop)) {
+            Tab tab = visit.openForm().enter("tea");
+            try (Connection stall = shop.stallOrders()) {
+                tab.beginClick();
+                shop.awaitStalledOrder();
+                shop.query("SELECT pg_cancel_backend(pid) FROM pg_locks WHERE relation = 'booking'::regclass AND NOT granted");
+                assertThat(tab.awaitResponse().hasConfirmation()).isFalse();
+            }
+            tab.open().resubmit("tea");
+        }
+        assertThat(shop.query("SELECT orderno FROM booking")).containsExactly("tea");
+    }
+
+    @Test
+    void renewedId_reachesAFormThatTheButtonDoesNotRedraw() {
+        try (Visit visit = new Visit(browser, Form.PRIMEFACES_THAT_STAYS, shop)) {
+            visit.openForm().visit(FacesPages.WITHOUT_UPDATE).order("tea").order("tea");
+        }
+        assertThat(shop.query("SELECT orderno FROM booking")).containsExactly("tea", "tea");
+    }
+
+    @Test
+    void nextPageOfAWizard_keepsItsIdThroughAReload() {
+        try (Visit visit = new Visit(browser, Form.FACES_WITH_ID, shop)) {
+            Tab tab = visit.openForm().visit(FacesPages.WIZARD).enter("tea").click();
+            String id = tab.readFormId();
+
+            assertThat(tab.reload().readFormId()).isEqualTo(id);
+            assertThat(tab.visit(FacesPages.WIZARD).enter("tea").click().readFormId()).isNotEqualTo(id);
+        }
+    }
+
+    @Test
+    void link_cannotChooseTheId() {
+        try (Visit visit = new Visit(browser, Form.FACES_WITH_ID, shop)) {
+            assertThat(visit.openForm().visit("checkout.xhtml?order:formId=used").readFormId()).matches("[0-9a-f-]{36}");
+        }
+    }
+
+    /** The first redirect destroys the view's bean while the other submissions are running. */
+    @Test
+    void burstOnAViewScopedPage_getsOneConfirmation() {
+        try (Visit visit = new Visit(browser, Form.FACES_WITH_ID, shop)) {
+            Tab tab = visit.openForm().visit("basket.xhtml").click("add:tea");
+            String responses = tab.browser().text("""
+                    (async () => {
+                      const form = document.forms.order;
+                      const body = new URLSearchParams(new FormData(form, form["order:submit"]));
+                      const submit = async () => (await fetch(form.action, { method: "POST", body })).url;
+                      return (await Promise.all(Array.from({ length: 20 }, submit))).join("\\n");
+                    })()""");
+
+            List<String> orders = shop.query("SELECT id FROM booking");
+            assertThat(orders).hasSize(1);
+            assertThat(responses.lines()).hasSize(20).allMatch(url -> url.endsWith("confirmation=" + orders.get(0)));
+        }
+    }
+
+    @Test
+    void formWithoutItsId_failsWithARemedy() {
+        try (Visit visit = new Visit(browser, Form.FACES_WITH_ID, shop)) {
+            Tab tab = visit.openForm().enter("tea");
+            tab.browser().value("document.getElementById('order:formId').remove()");
+            tab.click().shows("no valid form id");
+        }
+        assertThat(shop.query("SELECT id FROM booking")).isEmpty();
+    }
+
+}
