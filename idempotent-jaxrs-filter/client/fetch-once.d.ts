@@ -45,7 +45,7 @@ export function fetchToken(url: RequestInfo | URL, init?: RequestInit): Promise<
  * gets replays of the requests that have already run. A request without a response retains its key even if that click
  * omits it.
  *
- * @param name names the button, and must be the same for each of its clicks
+ * @param name names the button and its subject, such as a basket's id, and must be the same for each retry
  */
 export function withKeyScope<T>(name: string, handler: (scope: KeyScope) => T | PromiseLike<T>): Promise<T>;
 
@@ -58,6 +58,20 @@ export function interceptOnce<R extends AngularRequest<R>, E>(
   next: (request: R) => Subscribable<E>,
   options?: FetchOnceOptions,
 ): (subscriber: Observer<E>) => () => void;
+
+/**
+ * Does for axios 1.5 or newer what {@link fetchOnce} does for `fetch`. Pass the result as a request's `adapter`. The
+ * instance's own adapter still sends the request. GET, HEAD and OPTIONS get no key.
+ *
+ * @param axios the default export of axios
+ * @param instance the result of `axios.create`, or `axios` itself
+ * @since 1.7.0
+ */
+export function adapterOnce<A>(
+  axios: { getAdapter(adapters: never): A },
+  instance: { defaults: { adapter?: unknown } },
+  options?: FetchOnceOptions,
+): A;
 
 /** The user has chosen not to send a new request. */
 export class AlreadySubmitted extends Error {}
@@ -73,6 +87,9 @@ export interface KeyScope {
 interface AngularRequest<R> {
   readonly method: string;
   readonly urlWithParams: string;
+  readonly headers?: { keys(): string[]; getAll(name: string): string[] | null };
+  readonly withCredentials?: boolean;
+  readonly responseType?: string;
   serializeBody(): BodyInit | null;
   clone(update: { setHeaders: Record<string, string> }): R;
 }

@@ -5,6 +5,7 @@
 
 /** @import * as Api from "./fetch-once.js" */
 /** @import { AngularResponse, Call, KeySlot, Question, Reply, StoredKey, Transport, Turn } from "./internal.js" */
+/** @import { Axios, AxiosAdapter, AxiosConfig, AxiosOutcome } from "./internal.js" */
 
 const DOUBLE_CLICK_MILLIS = 500;
 // After this time, an equal request may be a new order instead of a retry.
@@ -17,6 +18,7 @@ const UNFINISHED = ["in-progress", "in-doubt", "lease-lost"];
 const SPENT = ["key-reused", "already-done", "answer-gone", "failed", "token-expired", "token-invalid"];
 // This is the value of Angular's HttpEventType.Response.
 const ANGULAR_RESPONSE = 4;
+const SAFE_METHODS = ["get", "head", "options"];
 
 /** @type {Map<string, Turn<unknown>>} */
 const latestTurns = new Map();
@@ -87,10 +89,13 @@ export function interceptOnce(request, next, options = {}) {
           reject(signal.reason);
         });
       });
-      return angularReply(outcome, plain.url);
+      rejectRedirect(outcome.url, plain, "call interceptOnce in the last interceptor");
+      return { key, response: outcome, code: await readProblemCode(outcome.error) };
     };
 
-    submit({ request: plain, content: contentOf(plain, body), send }, options)
+    const lines = request.headers?.keys().map((name) => [name, request.headers?.getAll(name)]);
+    const headers = JSON.stringify([lines, request.withCredentials, request.responseType]);
+    submit({ request: plain, content: contentOf(plain, body), headers, send }, options)
       .then(({ response }) => {
         if (!response.ok) throw response;
         subscriber.next(/** @type {never} */ (response));
@@ -100,6 +105,32 @@ export function interceptOnce(request, next, options = {}) {
     // A page that has unsubscribed never sees the response, so the abort must leave the key for its retry.
     return () => subscription.abort();
   };
+}
+
+/** @type {(axios: Axios, instance: { defaults: { adapter?: unknown } }, options?: Api.FetchOnceOptions) => AxiosAdapter} */
+export function adapterOnce(axios, instance, options = {}) {
+  if (!axios?.getAdapter || !instance?.defaults) {
+    throw new TypeError("Pass axios 1.5 or newer and your instance, as in adapterOnce(axios, api).");
+  }
+  // If the instance's default is also from this function, the inner call would wait for the outer one for ever.
+  const ownAdapter = Object(instance.defaults.adapter).ownAdapter ?? instance.defaults.adapter;
+
+  /** @type {AxiosAdapter} */
+  const adapter = async (config) => {
+    const next = axios.getAdapter(ownAdapter, config);
+    if (SAFE_METHODS.includes(config.method)) return next(config);
+    // Each half of a double click gets a copy, because axios changes a response, and interceptors resend its config.
+    try {
+      const { response } = await submit(axiosTransport(axios, next, config), options);
+      if (response.failure) throw response.failure;
+      return { ...response.original, config };
+    } catch (failure) {
+      if (!axios.isAxiosError(failure) || axios.isCancel(failure)) throw failure;
+      const response = failure.response && { ...failure.response, config };
+      throw new axios.AxiosError(failure.message, failure.code, config, failure.request, response);
+    }
+  };
+  return Object.assign(adapter, { ownAdapter });
 }
 
 // The protocol: which key a request gets, and when that key is forgotten.
@@ -155,22 +186,41 @@ async function sendAfter(previous, call, slot) {
   try {
     reply = await previous.reply;
   } catch (failure) {
-    if (previous.call.request.signal.aborted && !(failure instanceof AlreadySubmitted)) return send(call, slot);
+    if (failure instanceof AlreadySubmitted) throw failure;
+    // A page with an offline queue takes a failure to mean that this request is queued.
+    if (previous.call.request.signal.aborted || (await mayCollideInQueue(call, slot.read()))) return send(call, slot);
     throw failure;
   }
   const [before, now] = await Promise.all([previous.call.content, call.content]);
   const isComparable = before !== null && now !== null;
-  if (isComparable && before === now && previous.call.user === call.user) return reply;
+  if (isComparable && before === now && previous.call.user === call.user) {
+    return previous.call.headers === call.headers ? reply : sendWithOtherHeaders(call, slot, reply);
+  }
   // A user who has changed the request before its confirmation came may have meant a correction.
   const isClearlyNew = isComparable && !overlaps;
   return reply.response.ok && !isClearlyNew ? askAndSendAsNew(call, slot) : send(call, slot);
+}
+
+/**
+ * Reuses the previous call's key, because only the server knows whether a header names a tenant or just a trace.
+ *
+ * @type {<R>(call: Call<R>, slot: KeySlot, previous: Reply<R>) => Promise<Reply<R>>}
+ */
+function sendWithOtherHeaders(call, slot, { key, response }) {
+  if (!slot.read()) {
+    if (!response.ok) return sendAsNew({ ...call, newKey: () => key }, slot);
+    // If this call fails, the page has seen both a success and a failure, so a later replay needs a question.
+    slot.write({ key, user: call.user, retryUntil: 0 });
+  }
+  return response.ok ? retry(call, slot, { key, user: call.user, retryUntil: Infinity }) : send(call, slot);
 }
 
 /** @type {<R>(call: Call<R>, slot: KeySlot) => Promise<Reply<R>>} */
 async function send(call, slot) {
   const earlier = slot.read();
   if (!earlier) return slot.mayBeEdit ? askAndSendAsNew(call, slot) : sendAsNew(call, slot);
-  return earlier.user === call.user ? retry(call, slot, earlier) : askAndSendAsNew(call, slot);
+  if (earlier.user !== call.user || (await mayCollideInQueue(call, earlier))) return askAndSendAsNew(call, slot);
+  return retry(call, slot, earlier);
 }
 
 /** @type {typeof send} */
@@ -185,7 +235,7 @@ async function sendAsNew(call, slot) {
   if (!key) throw new TypeError("newKey must return a key.");
   slot.write({ key, user: call.user, retryUntil: Date.now() + RETRY_MILLIS });
 
-  const reply = await call.send(call.keyHeader, key);
+  const reply = await transmit(call, slot, key);
   if (reply.response.ok) slot.confirm();
   else if (!isSpent(reply) && (isReplay(reply) || !isUnfinished(reply))) slot.write(null);
   return reply;
@@ -193,7 +243,7 @@ async function sendAsNew(call, slot) {
 
 /** @type {<R>(call: Call<R>, slot: KeySlot, earlier: StoredKey) => Promise<Reply<R>>} */
 async function retry(call, slot, { key, retryUntil = 0 }) {
-  const reply = await call.send(call.keyHeader, key);
+  const reply = await transmit(call, slot, key);
   if (reply.response.ok) {
     const mayBeNewOrder = isReplay(reply) && Date.now() > retryUntil;
     if (mayBeNewOrder && (await call.ask("repeat"))) return sendAsNew(call, slot);
@@ -206,6 +256,48 @@ async function retry(call, slot, { key, retryUntil = 0 }) {
   // The rejection of a retry, such as 401, says nothing about the earlier try, unless it is a replay.
   if (isReplay(reply)) slot.write(null);
   return reply;
+}
+
+/** @type {<R>(call: Call<R>, slot: KeySlot, key: string) => Promise<Reply<R>>} */
+async function transmit(call, slot, key) {
+  // The request does not wait for its checksum, because a page that is closing has no time to read the body.
+  const recording = recordUse(call, slot);
+  try {
+    return await call.send(call.keyHeader, key);
+  } finally {
+    await recording;
+  }
+}
+
+/** @type {(call: Call<unknown>, slot: KeySlot) => Promise<void>} */
+async function recordUse(call, slot) {
+  const sent = await checksumOf(call);
+  const stored = slot.read();
+  if (!stored) return;
+  const hasOneContent = stored.checksum === undefined || stored.checksum === sent;
+  const mayBeQueued = stored.mayBeQueued || hasServiceWorker();
+  slot.write({ ...stored, checksum: hasOneContent ? sent : null, mayBeQueued });
+}
+
+/**
+ * The server rejects one of two different requests that share a key. If a service worker sends that request later, the
+ * page never sees the rejection, so the client must compare the requests itself.
+ *
+ * @type {(call: Call<unknown>, earlier: StoredKey | null) => Promise<boolean>}
+ */
+async function mayCollideInQueue(call, earlier) {
+  if (earlier?.checksum === undefined) return false;
+  if (!earlier.mayBeQueued && !hasServiceWorker()) return false;
+  return earlier.checksum === null || earlier.checksum !== (await checksumOf(call));
+}
+
+function hasServiceWorker() {
+  try {
+    return Boolean(navigator.serviceWorker?.controller);
+  } catch {
+    // A sandboxed frame has no worker, and may not even read that property.
+    return false;
+  }
 }
 
 /** @param {Reply<unknown>} reply */
@@ -242,11 +334,13 @@ class Click {
   #isFinished = false;
   #keys;
   #earlierIds;
+  #earlierEnds;
 
   /** @param {ScopeKeys} keys */
   constructor(keys) {
     this.#keys = keys;
     this.#earlierIds = keys.pendingIds();
+    this.#earlierEnds = keys.ends;
     keys.enter();
   }
 
@@ -269,10 +363,16 @@ class Click {
     if (ids.length > 0) {
       // An overlapping click may have ended the scope in the meantime.
       for (const id of ids) this.#keys.markPending(id);
+      const hasFailed = !hasReturned || failed.length > 0;
+      if (hasFailed && this.#keys.hasJustEnded(ids)) this.#keys.reopen();
       if (!isDecided) this.#keys.save();
       else if (failed.length === 0) this.#keys.end(ids);
       // The handler has either given up or ignored a rejection, so only the user knows what the next click means.
       else this.#keys.askBeforeReplays();
+    } else if (!hasReturned && this.#keys.ends > this.#earlierEnds) {
+      // This failure may have hidden the success of an overlapping click.
+      this.#keys.reopen();
+      this.#keys.askBeforeReplays();
     }
     this.#keys.leave();
   }
@@ -329,6 +429,10 @@ class ScopeKeys {
   #keys;
   /** @type {Set<string>} The keys of these requests are not stored, because only a double click can need them. */
   #endedIds = new Set();
+  /** @type {string[]} These are the requests of the last click that has succeeded. */
+  #succeededIds = [];
+  /** Counts the clicks that have succeeded. */
+  ends = 0;
   #name;
   #item;
   #clicks = 0;
@@ -390,6 +494,16 @@ class ScopeKeys {
     return this.#keys.get(id) === null;
   }
 
+  /** @param {string[]} ids */
+  hasJustEnded(ids) {
+    return ids.some((id) => this.#succeededIds.includes(id));
+  }
+
+  /** Retains all keys of the last success again, because the retry of a failed click sends all of its requests. */
+  reopen() {
+    for (const id of this.#succeededIds) this.markPending(id);
+  }
+
   save() {
     const entries = this.#storedEntries();
     writeItem(this.#item, entries.length > 0 ? entries : null);
@@ -409,6 +523,8 @@ class ScopeKeys {
    * @param {string[]} ids identify the requests of the click that has succeeded
    */
   end(ids) {
+    this.ends++;
+    this.#succeededIds = ids;
     if (this.#clicks === 1) {
       this.#keys = new Map(this.#storedEntries());
       this.#endedIds.clear();
@@ -469,10 +585,11 @@ function fetchTransport(request, body) {
   return {
     request,
     content: contentOf(request, body),
+    headers: omitBoundary(JSON.stringify([[...request.headers], request.credentials]), request),
     async send(header, key) {
       const response = await fetchWithHeader(request, header, key);
       // This also reads the body of a success, so that the key stays if the connection breaks halfway.
-      return { response, code: problemCode(await response.clone().text()) };
+      return { key, response, code: problemCode(await response.clone().text()) };
     },
   };
 }
@@ -487,18 +604,59 @@ function fetchWithHeader(request, name, value) {
   return fetch(copy, { redirect: "error", signal, referrer, referrerPolicy });
 }
 
-/** @type {(response: AngularResponse, url: string) => Promise<Reply<AngularResponse>>} */
-async function angularReply(response, url) {
-  // Angular follows redirects, so only the response's URL shows one.
-  if (response.url && new Request(response.url).url.split("#")[0] !== url.split("#")[0]) {
-    throw new TypeError(
-      "The response is from another URL. Do not redirect this request, and call interceptOnce in the last interceptor.",
-    );
+/** @type {(axios: Axios, next: AxiosAdapter, config: AxiosConfig) => Transport<AxiosOutcome>} */
+function axiosTransport(axios, next, config) {
+  // An instance would add its defaults again, even those that an interceptor has removed.
+  const url = new axios.Axios({}).getUri(config);
+  const signal = config.signal ?? config.cancelToken?.toAbortSignal?.();
+  const request = new Request(url, { method: config.method.toUpperCase(), body: config.data, signal });
+  const fetchOptions = { ...config.fetchOptions, redirect: "error" };
+  return {
+    request,
+    content: contentOf(request, config.data),
+    headers: JSON.stringify([config.headers, config.auth, config.withCredentials, config.responseType]),
+    async send(header, key) {
+      let original;
+      let failure;
+      try {
+        original = await next({ ...config, fetchOptions, headers: config.headers.concat({ [header]: key }) });
+      } catch (error) {
+        if (!axios.isAxiosError(error) || !error.response) throw error;
+        original = error.response;
+        failure = error;
+      }
+      const { status, data } = original;
+      // The status of a success can arrive before the connection breaks. The key must then stay.
+      if (failure && status < 300) throw failure;
+      // A mock adapter can report a URL that lacks the base and the query.
+      const isXhr = original.request?.readyState !== undefined;
+      if (isXhr) rejectRedirect(original.request?.responseURL, request, "do not change its URL in an adapter");
+      const ok = status >= 200 && status < 300;
+      const response = { ok, status, headers: axios.AxiosHeaders.from(original.headers), original, failure };
+      return { key, response, code: ok ? "" : await readProblemCode(data) };
+    },
+  };
+}
+
+/**
+ * Angular and axios follow redirects, so only the response's URL shows one.
+ *
+ * @type {(responseUrl: string | null | undefined, request: Request, remedy: string) => void}
+ */
+function rejectRedirect(responseUrl, request, remedy) {
+  if (responseUrl && new Request(responseUrl).url.split("#")[0] !== request.url.split("#")[0]) {
+    throw new TypeError(`The response is from another URL. Do not redirect this request, and ${remedy}.`);
   }
-  // The body of an error has the type that the request's responseType names.
-  const { error } = response;
-  const isUnparsed = typeof error === "string" || error instanceof Blob || error instanceof ArrayBuffer;
-  return { response, code: isUnparsed ? problemCode(await new Response(error).text()) : (error?.code ?? "") };
+}
+
+/**
+ * Accepts a body of any type that a request's responseType can name.
+ *
+ * @type {(body: unknown) => Promise<string>}
+ */
+async function readProblemCode(body) {
+  const isUnparsed = typeof body === "string" || body instanceof Blob || body instanceof ArrayBuffer;
+  return isUnparsed ? problemCode(await new Response(body).text()) : (Object(body).code ?? "");
 }
 
 /** @type {(body: string) => string} */
@@ -536,20 +694,30 @@ async function contentOfEntry([name, value]) {
   return JSON.stringify([name, value.name, value.type, value.size]) + (await bytesAsString(value));
 }
 
+/** @param {Request} request */
+async function contentOfBody(request) {
+  return omitBoundary(await bytesAsString(request.clone()), request);
+}
+
 /**
  * Omits the random boundary between the parts of a multipart body.
  *
- * @param {Request} request
+ * @type {(text: string, request: Request) => string}
  */
-async function contentOfBody(request) {
+function omitBoundary(text, request) {
   const boundary = request.headers.get("Content-Type")?.split("boundary=")[1];
-  const body = await bytesAsString(request.clone());
-  return boundary ? body.replaceAll(boundary, "") : body;
+  return boundary ? text.replaceAll(boundary, "") : text;
 }
 
 /** @param {Blob | Request} source */
 async function bytesAsString(source) {
   return new TextDecoder("latin1").decode(await source.arrayBuffer());
+}
+
+/** @param {Call<unknown>} call */
+async function checksumOf(call) {
+  const content = await call.content;
+  return content === null ? null : checksum(content);
 }
 
 /**

@@ -6,6 +6,8 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { afterEach, beforeEach, mock, test } from "node:test";
+import axios from "axios";
+import testing from "./testing.cjs";
 
 const ORDERS = "https://shop.example/orders";
 const SECOND = 1000;
@@ -20,21 +22,26 @@ let userAgrees;
 
 async function serve(resource, init) {
   const request = new Request(resource, init);
-  const key = request.headers.get("Idempotency-Key");
+  const tenant = request.headers.get("X-Tenant") ?? "";
+  const key = tenant + request.headers.get("Idempotency-Key");
   const body = await request.text();
   const fault = faults[body];
   delete faults[body];
   if (typeof fault === "number") return new Response(null, { status: fault });
   const isReplay = records.has(key);
   if (isReplay && records.get(key) !== body) return Response.json({ code: "key-reused" }, { status: 422 });
-  if (!isReplay) orders.push(body);
+  if (!isReplay) orders.push(tenant + body);
   records.set(key, body);
   if (fault === "lost") throw new TypeError("The response is lost.");
-  return new Response(body, { status: 201, headers: isReplay ? { "Idempotent-Replayed": "true" } : {} });
+  return new Response(tenant + body, { status: 201, headers: isReplay ? { "Idempotent-Replayed": "true" } : {} });
 }
 
 async function loadPage() {
   client = await import(`./fetch-once.js?${randomUUID()}`);
+}
+
+function setServiceWorker(controller) {
+  Object.defineProperty(globalThis, "navigator", { value: { serviceWorker: { controller } }, configurable: true });
 }
 
 function post(body, options) {
@@ -74,6 +81,7 @@ beforeEach(async () => {
   globalThis.fetch = mock.fn(serve);
   globalThis.confirm = mock.fn(() => userAgrees);
   globalThis.sessionStorage = Object.create({ getItem() {} });
+  setServiceWorker(null);
   mock.timers.enable({ apis: ["setTimeout", "Date"], now: HOUR });
   await loadPage();
 });
@@ -81,7 +89,9 @@ beforeEach(async () => {
 afterEach(() => mock.reset());
 
 test("the exports are the promised ones", () => {
-  assert.equal(Object.keys(client).join(), "AlreadySubmitted,fetchOnce,fetchToken,interceptOnce,withKeyScope");
+  const names = "AlreadySubmitted,adapterOnce,fetchOnce,fetchToken,interceptOnce,withKeyScope";
+  assert.equal(Object.keys(client).join(), names);
+  assert.equal(Object.keys(testing).toSorted().join(), names);
 });
 
 for (const [kind, handler] of Object.entries(HANDLERS)) {
@@ -313,4 +323,185 @@ test("the request's properties reach fetch", async () => {
     const sent = new Request(...call.arguments);
     for (const [name, value] of Object.entries(init)) assert.equal(sent[name], value, name);
   }
+});
+
+function createApi() {
+  return axios.create({ adapter: "fetch", env: { fetch: (request, init) => fetch(request, init) } });
+}
+
+// Each function returns the body of a success, and throws otherwise.
+const LIBRARIES = {
+  async fetch(body, headers) {
+    const response = await client.fetchOnce(ORDERS, { method: "POST", body, headers });
+    assert.ok(response.ok);
+    return response.text();
+  },
+  async axios(body, headers) {
+    const api = createApi();
+    return (await api.post(ORDERS, body, { headers, adapter: client.adapterOnce(axios, api) })).data;
+  },
+  async "axios as in 1.6.0"(body, headers) {
+    return (await axios.post(ORDERS, body, { headers, adapter: "fetch", env: { fetch: client.fetchOnce } })).data;
+  },
+};
+
+for (const [library, send] of Object.entries(LIBRARIES)) {
+  const sendFor = (tenant) => send("a", { "X-Tenant": tenant });
+  const sendTraced = () => send("a", { traceparent: randomUUID() });
+
+  test(`${library}: each tenant gets its own response`, async () => {
+    const responses = [await sendFor("X"), ...(await Promise.all([sendFor("Y"), sendFor("Z")]))];
+    assert.deepEqual(responses, ["Xa", "Ya", "Za"]);
+    assertOutcome("XaYaZa", 0);
+    assert.deepEqual(Object.keys(sessionStorage), []);
+  });
+
+  test(`${library}: a double click with new trace headers counts once, and a later click counts again`, async () => {
+    await Promise.all([sendTraced(), sendTraced()]);
+    await sendTraced();
+    assertOutcome("a", 0);
+    mock.timers.tick(SECOND);
+    await sendTraced();
+    assertOutcome("aa", 0);
+  });
+
+  test(`${library}: a double click with a multipart body sends one request`, async () => {
+    const form = new FormData();
+    form.append("article", "a");
+    await Promise.all([send(form), send(form)]);
+    assert.equal(fetch.mock.callCount(), 1);
+  });
+
+  test(`${library}: another tenant's failure does not swallow a later order`, async () => {
+    await sendFor("X");
+    faults = { a: 403 };
+    await assert.rejects(sendFor("Y"));
+    userAgrees = true;
+    await sendFor("X");
+    assertOutcome("XaXa", 1);
+  });
+
+  test(`${library}: a rejection does not answer a request with other headers`, async () => {
+    faults = { a: 401 };
+    await Promise.all([assert.rejects(sendFor("X")), sendFor("Y")]);
+    assertOutcome("Ya", 0);
+  });
+
+  for (const overlaps of [false, true]) {
+    test(`${library}: an offline queue delivers each ${overlaps ? "overlapping" : "later"} order once`, async () => {
+      const deliver = queueRequests();
+      userAgrees = true;
+      const failures = [];
+      for (const item of "aabc") {
+        failures.push(assert.rejects(send(item)));
+        if (!overlaps) await Promise.all(failures).then(loadPage);
+      }
+      await Promise.all(failures);
+      await deliver();
+      assertOutcome("abc", 2);
+    });
+  }
+}
+
+/** Acts as a service worker without a network. Returns a function that sends the queued requests. */
+function queueRequests() {
+  const queue = [];
+  setServiceWorker({});
+  globalThis.fetch = async (request) => {
+    queue.push(request);
+    throw new TypeError("The browser is offline.");
+  };
+  return async () => {
+    for (const request of queue) await serve(request);
+  };
+}
+
+for (const [kind, before, after] of [
+  ["has taken over the page", null, {}],
+  ["is bypassed by a hard reload", {}, null],
+]) {
+  test(`if a service worker ${kind}, only another order needs a question`, async () => {
+    setServiceWorker(before);
+    faults = { a: 503 };
+    await post("a");
+    setServiceWorker(after);
+    await assert.rejects(post("b"), client.AlreadySubmitted);
+    await order("a");
+    assertOutcome("a", 1);
+  });
+}
+
+test("below a service worker, a retry with a key of 1.6.0, a correction and a new order need no question", async () => {
+  setServiceWorker({});
+  records.set("old", "a");
+  sessionStorage[`fetchOnce POST ${ORDERS}`] = JSON.stringify({ key: "old", user: null, retryUntil: 2 * HOUR });
+  faults = { b: 400 };
+  for (const item of "abBc") await post(item);
+  assertOutcome("Bc", 0);
+});
+
+test("axios: an interceptor can resend an error's config, and each click's response is transformed once", async () => {
+  const api = createApi();
+  api.interceptors.response.use(null, (error) => api.request(error.config));
+  const config = { adapter: client.adapterOnce(axios, api), transformResponse: (body) => `${body}!` };
+  faults = { a: "lost" };
+  const responses = await Promise.all([api.post(ORDERS, "a", config), api.post(ORDERS, "a", config)]);
+  assert.equal(responses.map((response) => response.data).join(), "a!,a!");
+  assertOutcome("a", 0);
+});
+
+test("axios: an accepted 503 retains the key, and a rejection has its response", async () => {
+  const api = createApi();
+  const adapter = client.adapterOnce(axios, api);
+  faults = { a: 503, b: 403 };
+  assert.equal((await api.post(ORDERS, "a", { adapter, validateStatus: null })).status, 503);
+  assert.equal(Object.keys(sessionStorage).length, 1);
+  await assert.rejects(api.post(ORDERS, "b", { adapter }), (error) => error.response.status === 403);
+});
+
+test("axios: as an instance's default, the adapter leaves a GET alone, and yields to a request's own", async () => {
+  const api = createApi();
+  api.defaults.adapter = client.adapterOnce(axios, api);
+  await api.get(ORDERS);
+  await api.post(ORDERS, "a", { adapter: client.adapterOnce(axios, api, { newKey: () => "own" }) });
+  const keys = fetch.mock.calls.map((call) => call.arguments[0].headers.get("Idempotency-Key"));
+  assert.deepEqual(keys, [null, "own"]);
+  assert.throws(() => client.adapterOnce(api), /adapterOnce\(axios, api\)/);
+});
+
+test("scope: equal rows with actions are all paid, although the handler removes the paid ones", async () => {
+  const rows = new Set([1, 2]);
+  const payRows = async (scope) => {
+    for (const row of rows) {
+      await order("a", { scope, action: row });
+      rows.delete(row);
+      faults = { a: 503 };
+    }
+  };
+  await assert.rejects(client.withKeyScope("checkout", payRows));
+  await client.withKeyScope("checkout", payRows);
+  assertOutcome("aa", 0);
+});
+
+test("scope: after an overlapping click has failed before its first request, the next click asks", async () => {
+  await checkout("ab", (items) => checkout(items).then(() => Promise.reject(new Error("The prices are missing."))));
+  await loadPage();
+  await checkout("ab");
+  assertOutcome("ab", 1);
+});
+
+test("scope: another checkout that fails just after a success does not retain the earlier keys", async () => {
+  faults = { c: 503 };
+  for (const items of ["ab", "c"]) await checkout(items, HANDLERS["with actions"]);
+  await loadPage();
+  await checkout("abc", HANDLERS["with actions"]);
+  assertOutcome("aabbc", 0);
+});
+
+test("the replacement for unit tests passes each call to the stub of fetch", async () => {
+  globalThis.fetch = mock.fn(async () => "stubbed");
+  const init = { method: "POST" };
+  const click = () => testing.withKeyScope("checkout", (scope) => testing.fetchOnce("api/orders", init, { scope }));
+  assert.deepEqual([await click(), await click()], ["stubbed", "stubbed"]);
+  assert.deepEqual(fetch.mock.calls[1].arguments, ["api/orders", init]);
 });

@@ -3,11 +3,13 @@
 
 // The types with which fetch-once.js is checked. They are not published.
 
-/** A request, and the means to send it with fetch or Angular. `R` is the type of the response. */
+/** A request, and the means to send it with fetch, axios or Angular. `R` is the type of the response. */
 export interface Transport<R> {
   request: Request;
   /** Is equal for equal requests, and null if the browser cannot read the body. */
   content: Promise<string | null>;
+  /** Is equal if the headers, the credentials and the type of the response are equal. */
+  headers: string;
   send(header: string, key: string): Promise<Reply<R>>;
 }
 
@@ -23,6 +25,8 @@ export interface Call<R> extends Transport<R> {
 export type Question = "new" | "repeat";
 
 export interface Reply<R> {
+  /** The key that the request had. */
+  key: string;
   response: R & ResponseHead;
   /** The code of the server's problem document, or an empty string. */
   code: string;
@@ -51,6 +55,10 @@ export interface StoredKey {
   user: string | number | null;
   /** Until this time, an equal request counts as a retry without a question. The keys of 1.5.0 have no time. */
   retryUntil?: number;
+  /** Identifies the content that was sent. It is null for several or unreadable ones, and missing up to 1.6.0. */
+  checksum?: string | null;
+  /** Whether a request with this key has passed a service worker. */
+  mayBeQueued?: boolean;
   /** Whether the page has seen the request succeed. Only a scope retains such a key. */
   isConfirmed?: boolean;
   /** Whether the scope has ended without this request. Other requests then no longer count as its edits. */
@@ -67,4 +75,42 @@ interface ResponseHead {
 export interface AngularResponse extends ResponseHead {
   url: string | null;
   error?: string | Blob | ArrayBuffer | { code?: string } | null;
+}
+
+/** The parts of axios's default export that the client uses. */
+export interface Axios {
+  Axios: new (defaults: object) => { getUri(config: AxiosConfig): string };
+  AxiosError: new (message: string, code: unknown, config: AxiosConfig, request: unknown, response: unknown) => Error;
+  AxiosHeaders: { from(headers: unknown): ResponseHead["headers"] };
+  getAdapter(adapters: unknown, config: AxiosConfig): AxiosAdapter;
+  isAxiosError(error: unknown): error is Error & { code?: string; request?: unknown; response?: AxiosResponse };
+  isCancel(error: unknown): boolean;
+}
+
+export type AxiosAdapter = (config: AxiosConfig) => Promise<AxiosResponse>;
+
+export interface AxiosConfig {
+  method: string;
+  headers: { concat(added: Record<string, string>): AxiosConfig["headers"] };
+  data?: BodyInit;
+  auth?: unknown;
+  withCredentials?: boolean;
+  responseType?: string;
+  signal?: AbortSignal;
+  cancelToken?: { toAbortSignal?(): AbortSignal };
+  fetchOptions?: object;
+}
+
+interface AxiosResponse {
+  status: number;
+  headers: unknown;
+  data: unknown;
+  config: AxiosConfig;
+  request?: Partial<XMLHttpRequest>;
+}
+
+export interface AxiosOutcome {
+  original: AxiosResponse;
+  /** The adapter's error, if `validateStatus` has rejected the response. */
+  failure: Error | undefined;
 }

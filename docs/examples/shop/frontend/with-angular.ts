@@ -11,7 +11,7 @@ import {
 import { createApplication } from "@angular/platform-browser";
 import { type FetchOnceOptions, interceptOnce, withKeyScope } from "idempotent-jakarta-client";
 import { firstValueFrom, Observable } from "rxjs";
-import type { Transfer } from "./transfer";
+import type { Transfer, TransferList } from "./transfer";
 
 const ONCE = new HttpContextToken<FetchOnceOptions | null>(() => null);
 const once: HttpInterceptorFn = (request, next) => {
@@ -37,11 +37,11 @@ export async function pay(transfer: Transfer): Promise<Transfer> {
   return firstValueFrom(http.post<Transfer>("api/transfers", transfer, { context: new HttpContext().set(ONCE, {}) }));
 }
 
-export async function payAll(transfers: Transfer[]) {
+export async function payAll(list: TransferList) {
   const http = await httpClient();
-  await withKeyScope("pay all", async (scope) => {
-    for (const transfer of transfers) {
-      await firstValueFrom(http.post("api/transfers", transfer, { context: contextWith({ scope }) }));
+  await withKeyScope(`pay ${list.id}`, async (scope) => {
+    for (const { id, transfer } of list.rows) {
+      await firstValueFrom(http.post("api/transfers", transfer, { context: contextWith({ scope, action: id }) }));
     }
   });
 }

@@ -1,6 +1,6 @@
-import axios from "axios";
-import { fetchOnce, withKeyScope } from "idempotent-jakarta-client";
-import type { Transfer } from "./transfer";
+import axios, { type AxiosRequestConfig } from "axios";
+import { adapterOnce, withKeyScope } from "idempotent-jakarta-client";
+import type { Transfer, TransferList } from "./transfer";
 
 const api = axios.create({ baseURL: "api", timeout: 60_000 });
 
@@ -11,18 +11,19 @@ api.interceptors.request.use((request) => {
 });
 
 export async function pay(transfer: Transfer): Promise<Transfer> {
-  const once = { adapter: "fetch", env: { fetch: fetchOnce }, timeout: 60_000 };
-  const response = await api.post("transfers", transfer, once);
+  const response = await api.post("transfers", transfer, { adapter: adapterOnce(axios, api) });
   return response.data;
 }
 
-export async function payAll(transfers: Transfer[]) {
-  await withKeyScope("pay all", async (scope) => {
-    for (const transfer of transfers) {
-      await api.post("transfers", transfer, {
-        adapter: "fetch",
-        env: { fetch: (request, init) => fetchOnce(request, init, { scope }) },
-      });
+export async function payAll(list: TransferList) {
+  await withKeyScope(`pay ${list.id}`, async (scope) => {
+    for (const { id, transfer } of list.rows) {
+      await api.post("transfers", transfer, { adapter: adapterOnce(axios, api, { scope, action: id }) });
     }
   });
+}
+
+/** The configuration can have any option of axios, such as `onUploadProgress`. */
+export function upload(url: string, form: FormData, config: AxiosRequestConfig) {
+  return api.post(url, form, { adapter: adapterOnce(axios, api), ...config });
 }

@@ -32,7 +32,8 @@ public class Basket implements Serializable {
         if (ordered.id().equals(id)) {
             orderedId = id;
             id = UUID.randomUUID();
-            quantities.replaceAll((article, count) -> count - ordered.quantities().getOrDefault(article, 0));
+            quantities.replaceAll(
+                    (article, count) -> count - ordered.quantities().getOrDefault(article, 0));
             quantities.values().removeIf(count -> count <= 0);
         }
     }

@@ -39,7 +39,11 @@ public class Orders {
 
     /** The article is a part of the key, so that the rows of a list can share a form. */
     @Transactional
-    @Idempotent(name = "order-row", key = {"#{formId}", "#{article}"}, whenInProgress = WhenInProgress.WAIT, waitLimit = "20s")
+    @Idempotent(
+            name = "order-row",
+            key = {"#{formId}", "#{article}"},
+            whenInProgress = WhenInProgress.WAIT,
+            waitLimit = "20s")
     public long placeRow(String formId, String article) {
         return book(new Form(article, BigDecimal.ONE));
     }

@@ -27,6 +27,8 @@ import jakarta.ws.rs.core.Response;
 @Path("idempotent/{browserClient:fetch-once[.]js}")
 @ApplicationScoped
 public class BrowserClientResource {
+    static final String MEDIA_TYPE = "text/javascript;charset=UTF-8";
+
     /** Creates the resource. Only the server calls this constructor. */
     public BrowserClientResource() {
         // The resource has no state, so the server may share one instance or create one per request.
@@ -45,7 +47,7 @@ public class BrowserClientResource {
         Response.ResponseBuilder conditional = request.evaluatePreconditions(tag);
         Response.ResponseBuilder response = conditional != null
                 ? conditional
-                : Response.ok(script, "text/javascript;charset=UTF-8").tag(tag);
+                : Response.ok(script, MEDIA_TYPE).tag(tag);
         return response.header(HttpHeaders.CACHE_CONTROL, "no-cache").build();
     }
 

@@ -73,6 +73,7 @@ public class IdempotencyFeature implements DynamicFeature {
                 Resteasy.providers(context, providers).ifPresent(found -> WildFlyJson.warnIfSwitched(found, bridge));
             }
         });
+        BrowserClientFilters.register(resource, context);
         EventLoopFilters.register(resource, context);
         RunningRequestFilter.register(resource, context);
         ComparisonCheck check =

@@ -57,7 +57,7 @@ public final class ResponsePipeline {
      */
     public static final int INNERMOST = Integer.MAX_VALUE / 2;
 
-    private static final int OUTERMOST = -1;
+    public static final int OUTERMOST = -1;
 
     private final Resource resource;
 

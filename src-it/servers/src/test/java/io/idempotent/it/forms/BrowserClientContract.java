@@ -78,7 +78,8 @@ abstract class BrowserClientContract {
     @ParameterizedTest
     @CsvSource({"fetch, TypeError", "axios, AxiosError", "angular, HttpErrorResponse"})
     void clickWithTwoRequests_repeatsNeither_andASecondCheckoutRuns(String library, String networkError) {
-        String click = "outcome(shop." + library + ".payAll([transfer('bob'), transfer('eve')]))";
+        String list = "{id: 'may', rows: [1, 2].map((id) => ({id, transfer: transfer('bob')}))}";
+        String click = "outcome(shop." + library + ".payAll(" + list + "))";
         page.network.sparedOrders = 1;
         page.run(frontend).callAndLoseResponse(click, networkError);
         assertRowsAndQuestions(2, 0);
@@ -103,6 +104,33 @@ abstract class BrowserClientContract {
 
         page.letASecondPass().call(pay + "," + pay, "paid", "paid");
         assertRowsAndQuestions(2, 1);
+    }
+
+    @Test
+    void axios_reportsUploadProgress_andSendsCookies() {
+        String config = "{withCredentials: false, onUploadProgress: (event) => window.progress = event.progress}";
+        String call = "outcome(shop.axios.upload('any', upload(1), " + config + "))";
+        page.run(frontend).run("document.cookie = 'flavour=mint'").callAndLoseResponse(call, "AxiosError");
+        page.call(call + "," + call, "paid", "paid").call("progress", "1");
+
+        assertThat(page.network.lastOrder).contains("flavour=mint");
+        assertRowsAndQuestions(1, 0);
+    }
+
+    @Test
+    void axios_retainsTheKeyAfterARedirect() {
+        String call = "outcome(shop.axios.upload('any', upload(1), {params: {status: 303}}))";
+        page.run(frontend).call(call, "TypeError").letASecondPass().call(call, "TypeError");
+
+        assertRowsAndQuestions(1, 0);
+    }
+
+    @Test
+    void angular_sharesNoResponseWithARequestThatHasOtherHeaders() {
+        String rejected = "outcome(request('', 'text', {'X-Reject': '403'}).forEach(() => {}))";
+        loadAngular().call(angularCall("", "text") + "," + rejected, "paid", "403");
+
+        assertRowsAndQuestions(1, 0);
     }
 
     @ParameterizedTest
@@ -137,8 +165,9 @@ abstract class BrowserClientContract {
     private JsonPage loadAngular() {
         return page.run(frontend).run("""
                 shop.angular.httpClient().then((http) => {
-                  window.request = (query, responseType) =>
-                    http.post("api/any" + query, upload(1), { responseType, context: shop.angular.contextWith({}) });
+                  window.request = (query, responseType, headers) =>
+                    http.post("api/any" + query, upload(1),
+                      { responseType, headers, context: shop.angular.contextWith({}) });
                 })""");
     }
 

@@ -25,7 +25,8 @@ final class FacesPages {
     private static final String AJAX_SUBMIT =
             "<h:commandButton $1><f:ajax execute='@form' render='@form'/></h:commandButton>";
     /** Older versions of PrimeFaces do not disable the button during its request. */
-    private static final String PRIME_SUBMIT = "<p:commandButton $1 process='@form' update='%s' disableOnAjax='false'/>";
+    private static final String PRIME_SUBMIT =
+            "<p:commandButton $1 process='@form' update='%s' disableOnAjax='false'/>";
 
     private static final String AJAX_REDRAW = "<h:commandButton id='redraw'><f:ajax render='@form'/></h:commandButton>";
     private static final String PRIME_REDRAW = "<p:commandButton id='redraw' process='@this' update='@form'/>";
@@ -37,7 +38,8 @@ final class FacesPages {
     static void addTo(WebArchive war) throws IOException {
         String checkout = read("checkout.xhtml");
         String staying = read("ajax-order.xhtml");
-        String rows = replace(staying, "(?s)<h:form.*</h:form>", "<ui:repeat value='#{[1, 2, 3]}' var='row'>$0</ui:repeat>");
+        String rows =
+                replace(staying, "(?s)<h:form.*</h:form>", "<ui:repeat value='#{[1, 2, 3]}' var='row'>$0</ui:repeat>");
 
         add(war, Form.AJAX.path, replace(checkout, SUBMIT, AJAX_SUBMIT));
         add(war, Form.AJAX_THAT_STAYS.path, staying);

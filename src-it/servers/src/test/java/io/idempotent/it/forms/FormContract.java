@@ -2,27 +2,18 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.forms;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.idempotent.it.browser.Browser;
-import io.idempotent.it.browser.WebDriverPage;
-import io.idempotent.testing.Page;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import java.util.function.Predicate;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -50,7 +41,8 @@ abstract class FormContract {
 
     Stream<Arguments> cells() {
         return Stream.of(Situation.values())
-                .flatMap(situation -> forms.stream().filter(situation::appliesTo).map(form -> Arguments.of(situation, form)));
+                .flatMap(situation ->
+                        forms.stream().filter(situation::appliesTo).map(form -> Arguments.of(situation, form)));
     }
 
     @ParameterizedTest(name = "{0} on {1}")
@@ -105,7 +97,8 @@ abstract class FormContract {
             try (Connection stall = shop.stallOrders()) {
                 tab.beginClick();
                 shop.awaitStalledOrder();
-                shop.query("SELECT pg_cancel_backend(pid) FROM pg_locks WHERE relation = 'booking'::regclass AND NOT granted");
+                shop.query(
+                        "SELECT pg_cancel_backend(pid) FROM pg_locks WHERE relation = 'booking'::regclass AND NOT granted");
                 assertThat(tab.awaitResponse().hasConfirmation()).isFalse();
             }
             tab.open().resubmit("tea");
@@ -128,14 +121,18 @@ abstract class FormContract {
             String id = tab.readFormId();
 
             assertThat(tab.reload().readFormId()).isEqualTo(id);
-            assertThat(tab.visit(FacesPages.WIZARD).enter("tea").click().readFormId()).isNotEqualTo(id);
+            assertThat(tab.visit(FacesPages.WIZARD).enter("tea").click().readFormId())
+                    .isNotEqualTo(id);
         }
     }
 
     @Test
     void link_cannotChooseTheId() {
         try (Visit visit = new Visit(browser, Form.FACES_WITH_ID, shop)) {
-            assertThat(visit.openForm().visit("checkout.xhtml?order:formId=used").readFormId()).matches("[0-9a-f-]{36}");
+            assertThat(visit.openForm()
+                            .visit("checkout.xhtml?order:formId=used")
+                            .readFormId())
+                    .matches("[0-9a-f-]{36}");
         }
     }
 
@@ -167,5 +164,4 @@ abstract class FormContract {
         }
         assertThat(shop.query("SELECT id FROM booking")).isEmpty();
     }
-
 }

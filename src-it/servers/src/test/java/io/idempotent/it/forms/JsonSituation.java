@@ -3,6 +3,7 @@
 package io.idempotent.it.forms;
 
 import java.sql.Connection;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 import io.idempotent.testing.Eventually;
@@ -15,6 +16,27 @@ enum JsonSituation {
     DOUBLE_CLICK(1, 0, page -> page.click("bob", "bob").shows("bob", "Paid.")),
     DOUBLE_CLICK_ON_A_FAST_SERVER(1, 0, page -> page.call("await post('api/any'), post('api/any')", "201", "201")),
     DOUBLE_CLICK_WITH_TOKENS(1, 0, page -> page.call(order() + "," + order(), "200", "200")),
+    DOUBLE_CLICK_WITH_TRACE_HEADERS(
+            1,
+            0,
+            page -> page.call(
+                    "...[1, 2].map((id) => post('api/any', {headers: {'X-Trace': id}}))", "201", "201 replayed")),
+    TWO_USERS_AT_ONCE(2, 0, page -> page.logOut().call("""
+            ...["ann", "bob"].map((user) =>
+                post("api/any", {headers: {Authorization: "Basic " + btoa(user + ":any")}}))""", "201", "201")),
+    /** The worker responds to a GET by sending its queue. */
+    ORDERS_IN_AN_OFFLINE_QUEUE(3, 2, page -> {
+        page.agreeToANewRequest().run("""
+                new Promise((resolve, reject) => {
+                  navigator.serviceWorker.oncontrollerchange = () => resolve();
+                  navigator.serviceWorker.register("offline-queue.js").catch(reject);
+                })""");
+        for (String body : List.of("a", "a", "b", "c")) {
+            page.call("post('api/any?queue', {body: '" + body + "'})", "TypeError");
+        }
+        page.call("(await fetch('api/any?queue')).text()", "201", "201", "201", "201");
+        page.run("navigator.serviceWorker.ready.then((worker) => worker.unregister())");
+    }),
     SAME_PAYMENT_LATER(2, 0, page -> page.pay("bob", "Paid.").letASecondPass().pay("bob", "Paid.")),
     OTHER_PAYMENT_AT_ONCE(2, 0, page -> page.pay("bob", "Paid.").enter("bob", 6).pay("bob", "Paid.")),
     TWO_LIST_ROWS(2, 0, page -> page.click("bob", "eve").shows("bob", "Paid.").shows("eve", "Paid.")),

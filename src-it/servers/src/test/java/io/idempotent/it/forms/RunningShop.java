@@ -50,6 +50,22 @@ final class RunningShop implements AutoCloseable {
               <jdbcDriver libraryRef="global" javax.sql.XADataSource="org.postgresql.xa.PGXADataSource"/>
               <properties.postgresql URL="%s"/>
             </dataSource>""";
+    private static final String OFFLINE_QUEUE = """
+            const queue = [];
+            async function enqueue(request) {
+              queue.push({ method: "POST", headers: [...request.headers], body: await request.text() });
+              return Response.error();
+            }
+            async function deliver() {
+              const statuses = [];
+              for (const request of queue) statuses.push((await fetch("api/any", request)).status);
+              return new Response(statuses.join());
+            }
+            addEventListener("activate", (event) => event.waitUntil(clients.claim()));
+            addEventListener("fetch", (event) => {
+              if (!event.request.url.endsWith("?queue")) return;
+              event.respondWith(event.request.method === "POST" ? enqueue(event.request) : deliver());
+            });""";
 
     private final Pool pool;
     private final RedisProcess redis = RedisProcess.started();
@@ -64,7 +80,9 @@ final class RunningShop implements AutoCloseable {
                 "payara-micro",
                 Jdk.from(17),
                 "set resources.jdbc-resource.jdbc/__default.pool-name=" + pool.name());
-        WebArchive war = buildWar(".*").addClasses(ShopControls.class, AnyResource.class);
+        WebArchive war = buildWar(".*")
+                .addClasses(ShopControls.class, AnyResource.class)
+                .addAsWebResource(new StringAsset(OFFLINE_QUEUE), "offline-queue.js");
         return new RunningShop(pool, payara, Deployment.of("shop", war, "api/ledger/none"));
     }
 

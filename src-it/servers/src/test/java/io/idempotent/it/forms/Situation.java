@@ -23,9 +23,18 @@ enum Situation {
     LOST_RESPONSE_AND_CLICK(
             "loses the response, and later clicks again", Visit::lostResponseAndClick, List.of("tea"), Key.CONTENT),
     LOST_RESPONSE_AND_RELOAD(
-            "loses the response, and later reloads", Visit::lostResponseAndReload, List.of("tea"), Key.ID_WITH_AJAX, Key.CONTENT),
-    LOST_RESPONSE_AND_REDRAW("loses the response, and redraws the form", visit -> visit.lostResponseAndRedraw("redraw"), List.of("tea")),
-    LOST_RESPONSE_AND_REDRAW_BY_ANOTHER_FORM("loses the response, and another form redraws this one", visit -> visit.lostResponseAndRedraw("other"), List.of("tea"), Key.ID_WITH_AJAX),
+            "loses the response, and later reloads",
+            Visit::lostResponseAndReload,
+            List.of("tea"),
+            Key.ID_WITH_AJAX,
+            Key.CONTENT),
+    LOST_RESPONSE_AND_REDRAW(
+            "loses the response, and redraws the form", visit -> visit.lostResponseAndRedraw("redraw"), List.of("tea")),
+    LOST_RESPONSE_AND_REDRAW_BY_ANOTHER_FORM(
+            "loses the response, and another form redraws this one",
+            visit -> visit.lostResponseAndRedraw("other"),
+            List.of("tea"),
+            Key.ID_WITH_AJAX),
     LOST_RESPONSE_AND_NEW_FORM(
             "loses the response, and later opens a new form",
             Visit::lostResponseAndNewForm,

@@ -36,6 +36,7 @@ record Tab(Browser browser, Form form, Network network, RunningShop shop) {
               realSend.call(this, body);
             };
             null""";
+
     private static final Pattern CONFIRMATION = Pattern.compile("Ordered: (\\d+)");
 
     /** The browser sends these credentials from now on, as it does after a login in any tab. */
@@ -92,9 +93,8 @@ record Tab(Browser browser, Form form, Network network, RunningShop shop) {
 
     /** The amount field then takes any text, so that the server must reject a wrong one. */
     Tab enter(String article, String amount) {
-        browser.value(
-                "%s.value = '%s'; void Object.assign(%s, {type: 'text', value: '%s'})"
-                        .formatted(ARTICLE, article, AMOUNT, amount));
+        browser.value("%s.value = '%s'; void Object.assign(%s, {type: 'text', value: '%s'})"
+                .formatted(ARTICLE, article, AMOUNT, amount));
         return this;
     }
 

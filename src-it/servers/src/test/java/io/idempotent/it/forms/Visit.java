@@ -65,6 +65,10 @@ final class Visit implements AutoCloseable {
     /** Without a script or Ajax, the browser has replaced the form with its error page. */
     private Tab formAfterLostResponse() {
         Tab tab = afterLostResponse();
+        if (form == Form.BASKET) {
+            // This form posts to its own URL, so the error page can also take its place in the history.
+            return tab.visit("index.html").open();
+        }
         return form.navigates() ? tab.back(1) : tab;
     }
 
@@ -100,7 +104,8 @@ final class Visit implements AutoCloseable {
         if (!form.stays()) {
             tab.back(1);
             if (form.hasOneKeyForAllArticles()) {
-                assertThat(tab.enter("milk").click().shows("already submitted").isEmpty()).isTrue();
+                assertThat(tab.enter("milk").click().shows("already submitted").isEmpty())
+                        .isTrue();
             }
         }
         tab.order("milk");
