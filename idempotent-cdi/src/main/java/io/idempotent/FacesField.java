@@ -35,9 +35,9 @@ record FacesField(String viewId, String clientId, @Nullable String postedValue, 
 
     private static boolean hasFaces() {
         try {
-            Class.forName("jakarta.faces.context.FacesContext", true, FacesField.class.getClassLoader());
+            Api.link();
             return true;
-        } catch (ClassNotFoundException | LinkageError absent) {
+        } catch (LinkageError absent) {
             return false;
         }
     }
@@ -45,6 +45,11 @@ record FacesField(String viewId, String clientId, @Nullable String postedValue, 
     /** No signature has a type of Faces, because containers inspect the methods of every class in the jar. */
     private static final class Api {
         private Api() {}
+
+        /** Fails without Faces, and also if a unit test has only the API's jar, which needs classes of Mojarra. */
+        static void link() {
+            FacesContext.getCurrentInstance();
+        }
 
         static @Nullable FacesField findCurrent() {
             FacesContext faces = FacesContext.getCurrentInstance();
