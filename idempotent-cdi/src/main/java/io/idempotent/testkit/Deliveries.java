@@ -51,8 +51,9 @@ public final class Deliveries {
     private Deliveries() {}
 
     /**
-     * Delivers a call five times at once and twice more afterwards, and fails unless it has had exactly one effect.
-     * Duplicates may be replayed, or rejected with {@link AlreadySucceededException}.
+     * Delivers a call five times at once and twice more afterwards, and fails unless the count has grown by one.
+     * Duplicates may be replayed, or rejected with {@link AlreadySucceededException}. No attempt is made to fail, and
+     * no other effect is seen; {@link Retries#assertSafe} does both.
      *
      * @param call the call, with the same key each time
      * @param effects counts the effects, as the rows of a table
@@ -92,7 +93,7 @@ public final class Deliveries {
         }
     }
 
-    private static boolean isDuplicate(@Nullable Throwable failure) {
+    static boolean isDuplicate(@Nullable Throwable failure) {
         return unwrapped(failure) instanceof AlreadySucceededException;
     }
 
@@ -164,8 +165,12 @@ public final class Deliveries {
     }
 
     /**
-     * Runs a call to its end and then rolls its transaction back, as when the node dies before the commit. Only what the
-     * call did in that transaction is undone. Not for {@code runEach}, which rejects a caller's transaction.
+     * Runs a call in a new transaction and then rolls that back, like a caller that fails after the call. Only what has
+     * joined that transaction is undone. Not for {@code runEach}, which rejects a caller's transaction.
+     *
+     * <p><b>Nothing fails in an HTTP request, or in a method with {@code REQUIRES_NEW} or {@code NOT_SUPPORTED}.</b> A
+     * method without a transaction joins this one, and looks atomic although it is not. {@link Retries#assertSafe}
+     * fails the call's real commit instead.
      *
      * @param call the call
      * @throws Exception what it threw
@@ -189,7 +194,7 @@ public final class Deliveries {
         private static final long serialVersionUID = 1L;
     }
 
-    private static ThrowingSupplier<Boolean> supplier(Executable call) {
+    static ThrowingSupplier<Boolean> supplier(Executable call) {
         return () -> {
             call.execute();
             return true;
@@ -245,7 +250,7 @@ public final class Deliveries {
         TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
     }
 
-    private static <T> T run(ThrowingSupplier<T> call) throws Exception {
+    static <T> T run(ThrowingSupplier<T> call) throws Exception {
         try {
             return call.get();
         } catch (Exception | Error failure) {

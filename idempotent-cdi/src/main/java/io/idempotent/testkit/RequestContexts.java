@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.testkit;
 
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 import jakarta.enterprise.context.control.RequestContextController;
@@ -9,6 +10,7 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.CDI;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.function.Executable;
 
 /** Gives a delivery a request context, as a server does, unless its thread has one. */
 final class RequestContexts {
@@ -20,6 +22,18 @@ final class RequestContexts {
             return CDI.current().select(RequestContextController.class);
         } catch (RuntimeException | NoClassDefFoundError noContainer) {
             return null;
+        }
+    }
+
+    /** Runs the work in a request context, and returns the exception or failed assertion that ended it. */
+    Optional<Throwable> catchFailure(Executable work) throws InterruptedException {
+        try {
+            within(() -> Deliveries.run(Deliveries.supplier(work)));
+            return Optional.empty();
+        } catch (InterruptedException interrupted) {
+            throw interrupted;
+        } catch (Exception | AssertionError failure) {
+            return Optional.of(failure);
         }
     }
 

@@ -68,6 +68,7 @@ public class Discovery implements Extension {
                 HttpBridge.class,
                 RequestState.class,
                 IdempotentForm.class,
+                AfterCommitProducer.class,
                 ContainerTransactions.class);
     }
 

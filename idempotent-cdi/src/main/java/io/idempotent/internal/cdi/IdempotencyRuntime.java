@@ -192,6 +192,11 @@ public class IdempotencyRuntime {
         return DeployedStores.of(library.started().stores());
     }
 
+    /** Returns the started library, for the test kit. */
+    public Bootstrap deployedLibrary() {
+        return library.started();
+    }
+
     private EntryPoints entryPoints() {
         CdiLookup server = lookup();
         Optional<HttpBridge> bridge = server.bean(HttpBridge.class);

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 
+import io.idempotent.AfterCommitTasks;
 import io.idempotent.internal.protocol.state.Transaction;
 import io.idempotent.internal.support.platform.Quarkus;
 import io.idempotent.internal.support.settings.ServerLookup;
@@ -44,6 +45,14 @@ public final class ServerTransactions {
         } catch (NoClassDefFoundError noTransactions) {
             return () -> false;
         }
+    }
+
+    /** Returns the implementation of {@link AfterCommitTasks}. Without Jakarta Transactions, it runs each task at once. */
+    public static AfterCommitTasks afterCommitTasks(ServerLookup server) {
+        if (!exist(server)) {
+            return TaskFailures::runLogged;
+        }
+        return new JtaAfterCommitTasks(registry(server).orElseThrow(), server);
     }
 
     /** Returns whether the server has Jakarta Transactions. A servlet container may lack even the API classes. */

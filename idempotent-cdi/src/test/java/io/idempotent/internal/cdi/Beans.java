@@ -14,6 +14,7 @@ public final class Beans {
             HttpBridge.class,
             RequestState.class,
             ContainerTransactions.class,
+            AfterCommitProducer.class,
             OutsideInterceptor.class,
             InsideInterceptor.class,
             MethodInterceptor.class

@@ -15,6 +15,7 @@ import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 
+import io.idempotent.AfterCommitTasks;
 import io.idempotent.DocumentNumbers;
 import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyContext;
@@ -65,6 +66,7 @@ public interface RetainedBeans {
     class Core implements RetainedBeans {
         @Inject
         void ofLibrary(
+                Instance<AfterCommitTasks> tasks,
                 Instance<Attempts> attempts,
                 Instance<AnswerFormat> responses,
                 Instance<ContainerTransactions> transactions,

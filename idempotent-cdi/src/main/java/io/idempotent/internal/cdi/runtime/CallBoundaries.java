@@ -5,6 +5,7 @@ package io.idempotent.internal.cdi.runtime;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 
+import io.idempotent.AfterCommitTasks;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.cdi.lookup.CdiLookup;
 import io.idempotent.internal.protocol.attempt.SecondDatasource;
@@ -23,11 +24,18 @@ public final class CallBoundaries {
     /** Returns whether the calling thread is in a transaction that has committed. */
     private final BooleanSupplier isAfterCommit;
 
+    private final AfterCommitTasks afterCommitTasks;
+
     private volatile @Nullable ContainerTransactions transactions;
 
     CallBoundaries(CdiLookup server) {
         this.server = server;
         this.isAfterCommit = ServerTransactions.afterCommit(server);
+        this.afterCommitTasks = ServerTransactions.afterCommitTasks(server);
+    }
+
+    public AfterCommitTasks afterCommitTasks() {
+        return afterCommitTasks;
     }
 
     /**

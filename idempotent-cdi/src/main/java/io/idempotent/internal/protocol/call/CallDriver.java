@@ -38,7 +38,7 @@ public abstract sealed class CallDriver permits SyncDriver, AsyncDriver {
     final Supplier<Optional<Transaction>> transactions;
     final AttemptStack stack;
     final OutcomeRecorder recorder;
-    private final Gate gate;
+    final Gate gate;
     private final JobGate jobGate;
     private final EventPublisher events;
     private final Supplier<Optional<JoinedCalls>> joinedCalls;

@@ -55,6 +55,7 @@ final class Gate {
     private final LongSupplier ticker;
     private final EventPublisher events;
     private final Clock clock = Clock.systemUTC();
+    private volatile CallListener listener = CallListener.NONE;
 
     Gate(
             Supplier<Optional<Transaction>> transactions,
@@ -73,6 +74,18 @@ final class Gate {
         this.running = running;
         this.ticker = ticker;
         this.events = events;
+    }
+
+    synchronized boolean replaceListener(CallListener expected, CallListener next) {
+        if (!listener.equals(expected)) {
+            return false;
+        }
+        listener = next;
+        return true;
+    }
+
+    CallListener listener() {
+        return listener;
     }
 
     /** The decision for a call that is not rejected. */
@@ -233,10 +246,12 @@ final class Gate {
     /** Makes a decision, fires the event of a rejection or takeover, and lets a shutdown wait for a call that runs. */
     Decision reported(Call call, long begin, Supplier<Decision> deciding) {
         running.requests().markCurrent(call.operation().name());
+        listener.onArrival(call);
         Decision decision;
         try {
             decision = deciding.get();
         } catch (IdempotencyException rejection) {
+            listener.onRejection(call, rejection);
             events.rejected(call, rejection, begin);
             throw rejection;
         }

@@ -35,6 +35,11 @@ public final class SyncDriver extends CallDriver {
         this.commitPoint = new CommitPoint(transactions, recorder);
     }
 
+    /** Lets the test kit set or remove its listener. Returns false if the current listener is not the expected one. */
+    public boolean replaceListener(CallListener expected, CallListener next) {
+        return gate.replaceListener(expected, next);
+    }
+
     @Override
     public @Nullable Object inTransaction(Attempt attempt, Callable<? extends @Nullable Object> rest) throws Exception {
         return commitPoint.around(attempt, rest);
@@ -42,7 +47,7 @@ public final class SyncDriver extends CallDriver {
 
     @Override
     public @Nullable Object atMethod(Attempt attempt, Callable<? extends @Nullable Object> method) throws Exception {
-        return MethodRuns.run(attempt, method);
+        return MethodRuns.run(attempt, gate.listener().wrapMethod(attempt.call(), transactions, method));
     }
 
     /**

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.testkit;
+
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+/** A checksum of each table's committed rows. The rows are streamed, so their number does not matter for memory. */
+final class TableChecksums {
+    private static final int FETCH_SIZE = 500;
+
+    private final Set<String> ignored;
+    private final Set<String> databases = new HashSet<>();
+    private final Map<Table, Long> checksums = new LinkedHashMap<>();
+
+    private record Table(String database, @Nullable String schema, String name) {
+        String qualify(String quote) {
+            return Stream.of(schema, name)
+                    .filter(Objects::nonNull)
+                    .map(part -> quote + part.replace(quote, quote + quote) + quote)
+                    .collect(Collectors.joining("."));
+        }
+
+        @Override
+        public String toString() {
+            return qualify("");
+        }
+    }
+
+    TableChecksums(Set<String> ignored) {
+        this.ignored = ignored;
+    }
+
+    boolean hasDatabase() {
+        return !databases.isEmpty();
+    }
+
+    List<String> findChangesSince(TableChecksums earlier) {
+        return checksums.keySet().stream()
+                .filter(table -> !earlier.checksums.getOrDefault(table, 0L).equals(checksums.get(table)))
+                .map(Table::toString)
+                .toList();
+    }
+
+    /** Reads the tables, unless another datasource has led to the same database. */
+    void addIfNew(Connection connection) throws SQLException {
+        if (!databases.contains(identify(connection))) {
+            add(connection);
+        }
+    }
+
+    TableChecksums add(Connection connection) throws SQLException {
+        databases.add(identify(connection));
+        // PostgreSQL streams rows only in a transaction.
+        boolean wasAutoCommit = connection.getAutoCommit();
+        if (wasAutoCommit) {
+            connection.setAutoCommit(false);
+        }
+        try {
+            setLazyOnH2(connection, true);
+            for (Table table : listTables(connection)) {
+                checksums.put(table, readChecksum(connection, table));
+            }
+        } finally {
+            setLazyOnH2(connection, false);
+            if (wasAutoCommit) {
+                connection.rollback();
+                connection.setAutoCommit(true);
+            }
+        }
+        return this;
+    }
+
+    private static String identify(Connection connection) throws SQLException {
+        DatabaseMetaData database = connection.getMetaData();
+        return database.getURL() + " " + database.getUserName() + " " + connection.getCatalog();
+    }
+
+    /** H2 ignores the fetch size, and by default copies a whole result into memory. */
+    private static void setLazyOnH2(Connection connection, boolean isLazy) throws SQLException {
+        if (connection.getMetaData().getDatabaseProductName().equals("H2")) {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute("SET LAZY_QUERY_EXECUTION " + isLazy);
+            }
+        }
+    }
+
+    private List<Table> listTables(Connection connection) throws SQLException {
+        String database = identify(connection);
+        List<Table> tables = new ArrayList<>();
+        try (ResultSet found =
+                connection.getMetaData().getTables(connection.getCatalog(), null, "%", new String[] {"TABLE"})) {
+            while (found.next()) {
+                Table table = new Table(database, found.getString("TABLE_SCHEM"), found.getString("TABLE_NAME"));
+                if (Stream.of(table.name(), table.toString(), table.schema() + ".*")
+                        .noneMatch(ignored::contains)) {
+                    tables.add(table);
+                }
+            }
+        }
+        return tables;
+    }
+
+    private static long readChecksum(Connection connection, Table table) throws SQLException {
+        DatabaseMetaData database = connection.getMetaData();
+        String query = "SELECT * FROM "
+                + table.qualify(database.getIdentifierQuoteString().strip());
+        try (Statement statement = connection.createStatement()) {
+            // MySQL's own driver streams only with this special value.
+            statement.setFetchSize(database.getDriverName().startsWith("MySQL") ? Integer.MIN_VALUE : FETCH_SIZE);
+            try (ResultSet rows = statement.executeQuery(query)) {
+                return RowHashes.sum(rows);
+            }
+        } catch (SQLException failure) {
+            throw reportUnreadable(table.toString(), failure);
+        }
+    }
+
+    /** Leaves out the failure's message, which can quote a value. */
+    static UntestableCallError reportUnreadable(String name, Exception failure) {
+        String reason = failure instanceof SQLException error
+                ? "SQLState " + error.getSQLState()
+                : failure.getClass().getName();
+        return new UntestableCallError(name + " cannot be read (" + reason + "). If the call does not write there, pass"
+                + " Set.of(\"" + name + "\") as the first argument.");
+    }
+}

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.calls.testkit;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+import io.idempotent.KeyedCall;
+import io.idempotent.testing.Application;
+import io.idempotent.testing.JtaServer;
+import io.idempotent.testing.OnDatabases;
+import io.idempotent.testing.TestDatabase;
+import io.idempotent.testkit.Retries;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+@OnDatabases
+class RetriesTablesTest {
+    @Parameter
+    TestDatabase database;
+
+    @Test
+    void changedTable_isFoundUnlessItIsNamed() throws Exception {
+        try (Application application = TrialShop.start(database)) {
+            TrialShop shop = application.bean(TrialShop.class);
+            Callable<Long> sales = () -> application.number("SELECT COUNT(*) FROM sale");
+            KeyedCall.Action sell = () -> {
+                application.execute("INSERT INTO sale VALUES ('secret')");
+                shop.commitAlone(() -> application.execute("UPDATE stock SET amount = amount - 1"));
+            };
+
+            assertThatThrownBy(() -> Retries.assertSafe(() -> shop.place("secret", sell), sales))
+                    .hasMessageFindingMatch("(?i)Each failed attempt of 'place' changes the table \\S*stock")
+                    .hasMessageNotContainingAny("secret", "Count");
+            Retries.assertSafe(Set.of("Stock"), () -> shop.place("other", sell), sales);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("long")
+    void oneChangeInAMillionRows_isFoundIn256Megabytes(@TempDir Path directory) throws Exception {
+        String url = database == TestDatabase.H2 ? "jdbc:h2:" + directory.resolve("large") : database.newUrl();
+        Path log = directory.resolve("log");
+        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+        Process process = new ProcessBuilder(
+                        java.toString(),
+                        "-Xmx256m",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        LargeTable.class.getName(),
+                        database.name(),
+                        url)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
+        } finally {
+            process.destroyForcibly();
+        }
+        assertThat(Files.readString(log))
+                .containsPattern("(?i)changes the table \\S*history")
+                .doesNotContain("OutOfMemory");
+    }
+
+    /** Ends with the finding as its uncaught error. The table's text alone is larger than the heap. */
+    static final class LargeTable {
+        private LargeTable() {}
+
+        public static void main(String[] arguments) throws Exception {
+            try (Application application = Application.start(
+                    TestDatabase.valueOf(arguments[0]),
+                    JtaServer.pool(arguments[1], 10),
+                    Map.of("idempotent.datasource", "default"),
+                    TrialShop.class,
+                    TrialShop.Charges.class)) {
+                application.execute("CREATE TABLE history (id INT PRIMARY KEY, version INT, note VARCHAR(300))");
+                application.execute("INSERT INTO history VALUES (0, 0, REPEAT('x', 270))");
+                int rows = 1;
+                while (rows < 1_000_000) {
+                    rows += application.execute(
+                            "INSERT INTO history SELECT id + " + rows + ", 0, note FROM history WHERE id < 20000");
+                }
+                TrialShop shop = application.bean(TrialShop.class);
+                String change = "UPDATE history SET version = version + 1 WHERE id = 999999";
+                Retries.assertSafe(
+                        () -> shop.send("a", () -> application.execute(change)),
+                        () -> application.number("SELECT version FROM history WHERE id = 999999"));
+            }
+        }
+    }
+}
