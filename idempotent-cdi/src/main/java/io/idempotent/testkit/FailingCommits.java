@@ -35,7 +35,7 @@ final class FailingCommits implements CallListener {
     private final Consumer<Call> beforeMethod;
 
     // This object's lock guards the following fields.
-    private final OwnCalls calls = new OwnCalls();
+    private final OwnCalls calls;
     private final Map<String, Integer> failures = new HashMap<>();
 
     /** The operations that have been failed, and that a retry has yet to complete. */
@@ -69,7 +69,8 @@ final class FailingCommits implements CallListener {
         }
     }
 
-    FailingCommits(Consumer<Call> beforeMethod) {
+    FailingCommits(OwnCalls calls, Consumer<Call> beforeMethod) {
+        this.calls = calls;
         this.beforeMethod = beforeMethod;
     }
 

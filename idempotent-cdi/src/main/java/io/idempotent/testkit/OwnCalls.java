@@ -8,6 +8,7 @@ import java.util.TreeSet;
 
 import jakarta.transaction.Synchronization;
 
+import io.idempotent.internal.protocol.call.Drivers;
 import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.spi.Digest;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * retry never comes, and the assertion fails.
  */
 final class OwnCalls {
+    private final Drivers drivers;
     private final Thread test = Thread.currentThread();
     private final Set<Digest> keys = new HashSet<>();
 
@@ -33,6 +35,10 @@ final class OwnCalls {
 
     private int deliveries;
     private boolean hasSeenOtherCalls;
+
+    OwnCalls(Drivers drivers) {
+        this.drivers = drivers;
+    }
 
     void beginDelivery() {
         deliveries++;
@@ -68,8 +74,10 @@ final class OwnCalls {
         return true;
     }
 
+    /** A job, the callee of another thread's call, and an operation that runs all the time are not the request. */
     private boolean isFirstRequest(Call call) {
         return keys.isEmpty()
+                && drivers.innermost().isEmpty()
                 && !call.definition().hasPeriod()
                 && !backgroundOperations.contains(call.operation().name());
     }

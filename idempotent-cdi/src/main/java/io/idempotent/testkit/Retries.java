@@ -38,10 +38,11 @@ public final class Retries {
      *
      * <p>The tables are those of the library's datasources and of all {@code DataSource} beans. With a database per
      * tenant, they are those of the call's tenant. Only a count can show lost work, or an effect elsewhere. A count
-     * gets five seconds to grow.
+     * gets five seconds to grow. Nothing else is made to fail: neither a provider, nor the caller's code after the
+     * commit. Duplicates come in turn; {@link Deliveries#assertOnce} sends them at once.
      *
      * @param call a Java call, or one request to this process. Its key must be new, and the same in each delivery, so
-     *     create a key or a token outside the lambda. The call must not retry by itself without end
+     *     create a key or a token outside the lambda. Assert the status of a response inside it
      * @param counts at least one; each counts an effect that the call must have once
      * @throws AssertionError if the call is not safe, or cannot be tested. For example, an asynchronous method cannot
      *     be tested, and neither can a call to another process

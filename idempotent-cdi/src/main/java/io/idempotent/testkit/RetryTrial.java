@@ -35,7 +35,7 @@ final class RetryTrial {
         this.driver = library.drivers().sync();
         this.call = call;
         this.databases = new TestedDatabases(library.stores().datasources(), ignoredTables);
-        this.commits = new FailingCommits(databases::rememberTenant);
+        this.commits = new FailingCommits(new OwnCalls(library.drivers()), databases::rememberTenant);
     }
 
     private static Bootstrap findLibrary() {

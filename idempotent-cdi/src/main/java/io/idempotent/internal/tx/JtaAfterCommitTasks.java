@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
-import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
@@ -17,7 +17,7 @@ import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 
 import io.idempotent.AfterCommitTasks;
-import io.idempotent.internal.protocol.state.Transaction;
+import io.idempotent.internal.support.platform.TransactionManagers;
 import io.idempotent.internal.support.settings.ServerLookup;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 final class JtaAfterCommitTasks implements AfterCommitTasks {
     private final TransactionSynchronizationRegistry registry;
     private final ServerLookup server;
-    private final Supplier<Optional<Transaction>> transactions;
     private volatile @Nullable Services services;
 
     /** These are looked up for the first task, so that they cannot affect an application that has no tasks. */
@@ -39,39 +38,41 @@ final class JtaAfterCommitTasks implements AfterCommitTasks {
     JtaAfterCommitTasks(TransactionSynchronizationRegistry registry, ServerLookup server) {
         this.registry = registry;
         this.server = server;
-        this.transactions = JtaTransaction.in(registry);
     }
 
     @Override
     public void run(Runnable task) {
         Objects.requireNonNull(task, "task");
-        Optional<Transaction> transaction = transactions.get();
-        if (registry.getTransactionStatus() == Status.STATUS_NO_TRANSACTION) {
-            TaskFailures.runLogged(task);
-        } else if (transaction.isEmpty()) {
-            runSuspended(task);
-        } else if (transaction.get().isActive()) {
-            findQueue(transaction.get()).tasks.add(task);
+        switch (registry.getTransactionStatus()) {
+            case Status.STATUS_ACTIVE -> findQueue().tasks.add(task);
+            case Status.STATUS_NO_TRANSACTION -> TaskFailures.runLogged(task);
+            case Status.STATUS_COMMITTED -> runSuspended(task);
+            case Status.STATUS_MARKED_ROLLBACK, Status.STATUS_ROLLING_BACK, Status.STATUS_ROLLEDBACK -> {
+                // No task runs after a rollback.
+            }
+            default -> logUnknownOutcome();
         }
-        // Any other transaction can only roll back.
     }
 
-    private TaskQueue findQueue(Transaction transaction) {
-        if (transaction.get(this).orElse(null) instanceof TaskQueue known) {
+    private static void logUnknownOutcome() {
+        TaskFailures.log("a task did not run, because it is unknown whether its transaction committed.", null);
+    }
+
+    private TaskQueue findQueue() {
+        if (registry.getResource(this) instanceof TaskQueue known) {
             return known;
         }
         TaskQueue queue = new TaskQueue();
-        transaction.put(this, queue);
         if (!registerWithManager(queue)) {
-            // Registering during the commit puts the queue behind the callbacks that the method has yet to cause.
-            transaction.beforeCommit(() -> registry.registerInterposedSynchronization(queue));
+            registry.registerInterposedSynchronization(queue);
         }
+        registry.putResource(this, queue);
         return queue;
     }
 
     /**
      * Registers the queue as an ordinary callback, if possible. That runs after the interposed ones, in which the pool
-     * takes its connection back, JPA updates its cache, and the library notes the commit.
+     * takes its connection back, and the library notes the commit.
      */
     private boolean registerWithManager(TaskQueue queue) {
         Optional<TransactionManager> manager = lookUpServices().manager();
@@ -101,8 +102,7 @@ final class JtaAfterCommitTasks implements AfterCommitTasks {
         if (known == null) {
             ContainerTransactions container =
                     server.bean(ContainerTransactions.class).orElseThrow();
-            Optional<TransactionManager> manager = server.bean(TransactionManager.class)
-                    .or(() -> server.jndi(TransactionManager.class, "java:appserver/TransactionManager"));
+            Optional<TransactionManager> manager = TransactionManagers.find(server, TransactionManager.class);
             known = new Services(new OwnTransactions(container), manager);
             services = known;
         }
@@ -112,18 +112,28 @@ final class JtaAfterCommitTasks implements AfterCommitTasks {
     /** The tasks of one transaction share a callback, because some servers run callbacks in reverse order. */
     private final class TaskQueue implements Synchronization {
         private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+        private final AtomicInteger registrations = new AtomicInteger(1);
 
+        /**
+         * Registers the queue again, behind the callbacks that have been added since the first task. One of them may
+         * update JPA's shared cache, from which a task would otherwise read the old entities.
+         */
         @Override
         public void beforeCompletion() {
-            // The commit can still fail.
+            if (registrations.get() == 1 && registerWithManager(this)) {
+                registrations.incrementAndGet();
+            }
         }
 
         @Override
         public void afterCompletion(int status) {
+            if (registrations.decrementAndGet() > 0) {
+                return;
+            }
             if (status == Status.STATUS_COMMITTED) {
                 tasks.forEach(JtaAfterCommitTasks.this::runSuspended);
             } else if (status != Status.STATUS_ROLLEDBACK) {
-                TaskFailures.log("tasks did not run, because it is unknown whether their transaction committed.", null);
+                logUnknownOutcome();
             }
         }
     }

@@ -47,6 +47,21 @@ class RetriesTablesTest {
 
     @Test
     @Tag("slow")
+    void datasourceBean_isReadAlthoughItHasNoRecords() {
+        try (Application application = Application.start(
+                database, Map.of("idempotent.store", "memory"), TrialShop.class, TrialShop.Charges.class)) {
+            application.execute("CREATE TABLE audit (id INT)");
+            TrialShop shop = application.bean(TrialShop.class);
+            KeyedCall.Action audit = () -> application.execute("INSERT INTO audit VALUES (NULL)");
+
+            assertThatThrownBy(() -> Retries.assertSafe(
+                            () -> shop.send("a", audit), () -> application.number("SELECT COUNT(*) FROM audit")))
+                    .hasMessageFindingMatch("(?i)changes the table \\S*audit");
+        }
+    }
+
+    @Test
+    @Tag("slow")
     @Tag("long")
     void oneChangeInAMillionRows_isFoundIn256Megabytes(@TempDir Path directory) throws Exception {
         String url = database == TestDatabase.H2 ? "jdbc:h2:" + directory.resolve("large") : database.newUrl();

@@ -201,6 +201,17 @@ class RetriesTest {
     }
 
     @Test
+    void jobJustBeforeTheRequest_isNotFailed() throws Exception {
+        Retries.assertSafe(
+                () -> {
+                    runElsewhere(() -> shop.tick(() -> shop.reserve("of the job", charges::incrementAndGet)));
+                    runElsewhere(() -> shop.place(KEY, this::sell));
+                },
+                this::countSales,
+                charges::get);
+    }
+
+    @Test
     void payloadThatChanges_isFound() {
         assertFinds(() -> shop.price(KEY, System.nanoTime(), this::sell), this::countSales, "KEY_REUSED");
     }

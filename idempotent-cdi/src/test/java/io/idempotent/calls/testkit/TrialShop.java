@@ -59,6 +59,12 @@ class TrialShop {
         work.run();
     }
 
+    @Transactional
+    @Idempotent(name = "tick", period = "1h")
+    public void tick(KeyedCall.Action work) throws Exception {
+        work.run();
+    }
+
     @Idempotent(name = "send-later", key = "#{id}", recovery = Recovery.RETRY)
     public CompletionStage<Void> sendLater(String id, Runnable work) {
         return CompletableFuture.runAsync(work);

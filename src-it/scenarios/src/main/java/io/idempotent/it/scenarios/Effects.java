@@ -38,6 +38,12 @@ public class Effects {
         add(key);
     }
 
+    @Transactional
+    public void addInTransaction(String key, Runnable rest) {
+        add(key);
+        rest.run();
+    }
+
     long count(String key) {
         return database.count("SELECT COUNT(*) FROM effect WHERE effect_key = ?", key);
     }

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.idempotent.it.guarantee.kit.TrialResource;
 import io.idempotent.it.hidden.Wire;
 import io.idempotent.it.scenarios.callers.Route;
 import io.idempotent.it.server.BuildOutputs;
@@ -21,11 +22,13 @@ import io.idempotent.testing.Resp;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
 import io.idempotent.testing.guarantee.GuaranteeCheck;
+import io.idempotent.testkit.Retries;
 import io.smallrye.mutiny.Uni;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.platform.commons.JUnitException;
 import org.opentest4j.AssertionFailedError;
 
@@ -92,6 +95,23 @@ final class GuaranteeWar {
         if (!pool.isOfServer()) {
             define(datasource, pool);
         }
+    }
+
+    /** Uses the server's default datasource, which must be H2. */
+    GuaranteeWar() {
+        datasource = "java:comp/DefaultDataSource";
+        dialect = "H2";
+        settings.put("idempotent.datasource", datasource);
+    }
+
+    /** Adds the test kit, and the programs that it tests. */
+    GuaranteeWar withKit() {
+        text(CLASSES + "META-INF/persistence.xml", UNIT.formatted(datasource, dialect));
+        war.addPackage(TrialResource.class.getPackage());
+        war.addAsLibraries(
+                Jars.jarOf(Retries.class).toFile(), Jars.jarOf(Executable.class).toFile());
+        return with(
+                BuildOutputs.program("scenarios/target/classes"), ".*/scenarios/(Database|Scenarios|Tester.*).class");
     }
 
     private void define(String name, Pool pool) {

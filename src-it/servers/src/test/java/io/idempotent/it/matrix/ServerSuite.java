@@ -418,6 +418,31 @@ public abstract class ServerSuite implements Reported {
 
     @Test
     @Order(3)
+    @DisplayName("tasks after the commit")
+    void afterCommit() {
+        String key = fresh();
+
+        assertThat(http().call("after-commit/" + key + "?fails=true").statusCode())
+                .isEqualTo(500);
+        assertEffects(key + "-plain", 0);
+        assertThat(http().call("after-commit/" + key).statusCode()).isEqualTo(204);
+        assertThat(http().call("after-commit/" + key).statusCode()).isEqualTo(204);
+
+        assertThat(Eventually.becomesTrue(PATIENCE, () -> http().effects(key + "-executor") > 0))
+                .as("the executor's effect")
+                .isTrue();
+        List.of("", "-task", "-executor", "-plain").forEach(suffix -> assertEffects(key + suffix, 1));
+        assertEffects(key + "-failed", 0);
+        assertThat(Eventually.becomesTrue(PATIENCE, () -> server.log().contains("IDEMPOTENT-830")))
+                .as("the failed task's warning")
+                .isTrue();
+        assertThat(server.log().contains("a task may not have run"))
+                .as("a failed suspension")
+                .isFalse();
+    }
+
+    @Test
+    @Order(3)
     @DisplayName("observer of its own bean's event")
     void ownEvent() {
         String key = fresh();
