@@ -7,6 +7,7 @@ import java.util.List;
 
 import io.idempotent.InDoubtException;
 import io.idempotent.testkit.Deliveries;
+import io.idempotent.testkit.Retries;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +20,14 @@ class CheckoutTest extends WithSimulatedProvider {
     @BeforeEach
     void placeOrder() {
         orders.place("SO-7", 100);
+    }
+
+    @Test
+    void payment_isSafeToRetry() throws Exception {
+        Retries.assertSafe(
+                () -> checkout.pay("SO-7", "visa"),
+                () -> provider.paidCharges("SO-7").size(),
+                () -> ledger.entries("SO-7").size());
     }
 
     @Test

@@ -11,6 +11,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 
+import io.idempotent.AfterCommitTasks;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.Recovery;
@@ -27,7 +28,7 @@ public class BonusResource {
     Bonus bonus;
 
     @Inject
-    AfterCommit afterCommit;
+    AfterCommitTasks afterCommit;
 
     @POST
     @Path("before")
@@ -54,13 +55,7 @@ public class BonusResource {
     @Idempotent(name = "bonus-cured", type = KeyType.OPTIONAL_HEADER)
     public void cured(@QueryParam("order") String order, @QueryParam("points") int points) {
         journal.add(order, "placed");
-        afterCommit.run(() -> {
-            try {
-                bonus.addInNewTransaction(order, points);
-            } catch (IllegalArgumentException rejected) {
-                // The order is valid without a bonus.
-            }
-        });
+        afterCommit.run(() -> bonus.add(order, points));
     }
 
     /** This is no cure, because the new transaction cannot see the order. */
@@ -97,7 +92,7 @@ public class BonusResource {
     @Idempotent(name = "bonus-cured-then-failing", type = KeyType.OPTIONAL_HEADER)
     public void curedThenFailing(@QueryParam("order") String order, @QueryParam("points") int points) {
         journal.add(order, "placed");
-        afterCommit.run(() -> bonus.addInNewTransaction(order, points));
+        afterCommit.run(() -> bonus.add(order, points));
         throw new ForbiddenException();
     }
 

@@ -13,6 +13,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 
+import io.idempotent.AfterCommitTasks;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.Recovery;
@@ -32,7 +33,7 @@ public class EventResource {
     BillingEjb billingEjb;
 
     @Inject
-    AfterCommit afterCommit;
+    AfterCommitTasks afterCommit;
 
     @Inject
     Event<Billing.Placed> events;

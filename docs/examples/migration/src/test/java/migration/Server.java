@@ -9,12 +9,16 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+
+import io.idempotent.testkit.Retries;
+import org.junit.jupiter.api.function.Executable;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,6 +36,22 @@ final class Server {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         settings.forEach((name, value) -> command.add("-D" + name + "=" + value));
         command.addAll(List.of("@payara/arguments.txt", "--port", String.valueOf(port)));
+        command.addAll(List.of("--deploy", copyWarWithTestKit().toString()));
+    }
+
+    private static Path copyWarWithTestKit() throws IOException {
+        Path copy = Files.createTempDirectory(Path.of("target"), "tests-").resolve("migration.war");
+        try (var war = FileSystems.newFileSystem(Files.copy(Path.of("target/migration.war"), copy))) {
+            String trial = "migration/TrialResource.class";
+            Files.copy(Path.of("target/test-classes", trial), war.getPath("WEB-INF/classes", trial));
+            for (Class<?> type : List.of(Retries.class, Executable.class)) {
+                try (var jar =
+                        type.getProtectionDomain().getCodeSource().getLocation().openStream()) {
+                    Files.copy(jar, war.getPath("WEB-INF/lib", type.getSimpleName() + ".jar"));
+                }
+            }
+        }
+        return copy;
     }
 
     static int freePort() throws IOException {

@@ -14,6 +14,7 @@ import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
 import io.idempotent.testkit.Deliveries;
+import io.idempotent.testkit.Retries;
 import io.quarkus.test.junit.QuarkusTest;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +56,14 @@ class LoanDeskTest {
 
     private int loansOf(String isbn) {
         return Sql.count(loans, "SELECT COUNT(*) FROM loan WHERE isbn = ?", isbn);
+    }
+
+    @Test
+    void writeToBothDatabases_isSafeToRetry() throws Exception {
+        Retries.assertSafe(
+                () -> desk.holdAndLend(new Loan("L-retried", "retried", "ann")),
+                () -> loansOf("retried"),
+                () -> catalog.holds("retried"));
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.Optional;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 
+import io.idempotent.testkit.Retries;
 import io.idempotent.testkit.TestRecords;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -40,6 +41,14 @@ class EndpointsTest {
     @Transactional
     void deleteCustomers() {
         Customer.deleteAll();
+    }
+
+    @Test
+    void registration_isSafeToRetry() throws Exception {
+        Retries.assertSafe(
+                () -> assertEquals(
+                        200, register("key-1", "ann@example.com", "first").statusCode()),
+                () -> Customer.count());
     }
 
     @Test

@@ -7,6 +7,7 @@ import jakarta.transaction.Transactional;
 
 import io.idempotent.KeyReusedException;
 import io.idempotent.testkit.Deliveries;
+import io.idempotent.testkit.Retries;
 import io.idempotent.testkit.TestRecords;
 import io.quarkus.test.junit.QuarkusTest;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,6 +33,11 @@ class TillTest {
     @Transactional
     void deletePayments() {
         payments.deleteAll();
+    }
+
+    @Test
+    void payment_isSafeToRetry() throws Exception {
+        Retries.assertSafe(() -> till.pay("SO-7", 500), payments::count);
     }
 
     @Test

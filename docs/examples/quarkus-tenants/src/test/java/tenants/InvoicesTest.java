@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,6 +25,7 @@ import io.idempotent.spi.DoubtfulAttempt;
 import io.idempotent.spi.Reconciler;
 import io.idempotent.spi.Verdict;
 import io.idempotent.testkit.Deliveries;
+import io.idempotent.testkit.Retries;
 import io.quarkus.agroal.DataSource.DataSourceLiteral;
 import io.quarkus.test.junit.QuarkusTest;
 import org.junit.jupiter.api.Test;
@@ -103,6 +105,18 @@ class InvoicesTest {
                 return rows.getInt(1);
             }
         }
+    }
+
+    @Test
+    void booking_isSafeToRetry_andARepeatedOneIsFoundInTheTenantsTables() throws Exception {
+        Retries.assertSafe(() -> book("acme", 100), () -> bookings("acme", 100));
+
+        AtomicLong number = new AtomicLong(200);
+        AssertionError finding = assertThrows(
+                AssertionError.class,
+                () -> Retries.assertSafe(
+                        () -> book("acme", number.incrementAndGet()), () -> bookings("acme", number.get())));
+        assertTrue(finding.getMessage().contains("A duplicate changes the table"), finding.getMessage());
     }
 
     @Test

@@ -27,11 +27,12 @@ public class Warehouse {
     }
 
     private static long insertOrder(Connection connection, String article, int quantity) throws SQLException {
-        try (var insert =
-                connection.prepareStatement("INSERT INTO orders (article, quantity) VALUES (?, ?) RETURNING number")) {
+        try (var insert = connection.prepareStatement(
+                "INSERT INTO orders (article, quantity) VALUES (?, ?)", new String[] {"number"})) {
             insert.setString(1, article);
             insert.setInt(2, quantity);
-            try (var row = insert.executeQuery()) {
+            insert.executeUpdate();
+            try (var row = insert.getGeneratedKeys()) {
                 row.next();
                 return row.getLong(1);
             }

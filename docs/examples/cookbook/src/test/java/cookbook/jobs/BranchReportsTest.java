@@ -8,6 +8,7 @@ import jakarta.inject.Inject;
 
 import cookbook.Ledger;
 import io.idempotent.junit.IdempotentTest;
+import io.idempotent.testkit.Retries;
 import io.idempotent.testkit.TestRecords;
 import org.junit.jupiter.api.Test;
 
@@ -20,6 +21,11 @@ class BranchReportsTest {
 
     @Inject
     Ledger ledger;
+
+    @Test
+    void isSafeToRetry() throws Exception {
+        Retries.assertSafe(() -> reports.write("north", null), () -> ledger.rows("report for north"));
+    }
 
     @Test
     void runsOncePerPeriod() throws Exception {

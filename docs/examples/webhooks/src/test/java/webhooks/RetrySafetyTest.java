@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package webhooks;
+
+import java.math.BigDecimal;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+import jakarta.enterprise.concurrent.ManagedThreadFactory;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Alternative;
+import jakarta.inject.Inject;
+
+import io.idempotent.junit.IdempotentTest;
+import io.idempotent.testkit.Retries;
+import org.junit.jupiter.api.Test;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+@IdempotentTest(scripts = "schema.sql", settings = "callbacks.secret.acme=secret")
+class RetrySafetyTest {
+    @Inject
+    CallbackResource callbacks;
+
+    @Inject
+    Ledger ledger;
+
+    @Test
+    void callback_isSafeToRetry() throws Exception {
+        Retries.assertSafe(() -> deliver("SO-7", "paid"), () -> ledger.rows("SO-7"));
+    }
+
+    @Test
+    void payment_isBookedOnceInAnyOrder() throws Exception {
+        Retries.assertAnyOrder(
+                Map.of("pending", id -> deliver(id, "pending"), "paid", id -> deliver(id, "paid")),
+                id -> assertEquals(1, ledger.rows(id)));
+    }
+
+    @Test
+    void orderWithAnOutbox_isSafeToRetry(OrderResource orders, TaskQueue tasks, CountingPublisher publisher)
+            throws Exception {
+        tasks.start();
+        try {
+            Retries.assertSafe(
+                    () -> orders.place(new OrderResource.Order("SO-7", BigDecimal.TEN)),
+                    () -> ledger.rows("SO-7"),
+                    publisher::count);
+        } finally {
+            tasks.stop();
+        }
+    }
+
+    private void deliver(String id, String status) throws Exception {
+        byte[] body = "{\"id\": \"%s\", \"orderNo\": \"%s\", \"amount\": 10, \"status\": \"%s\"}"
+                .formatted(id, id, status)
+                .getBytes(UTF_8);
+        Mac mac = Mac.getInstance("HmacSHA256");
+        mac.init(new SecretKeySpec("secret".getBytes(UTF_8), "HmacSHA256"));
+        callbacks.receive("acme", HexFormat.of().formatHex(mac.doFinal(body)), body);
+    }
+
+    @Alternative
+    @ApplicationScoped
+    static class CountingPublisher extends Publisher {
+        private final AtomicInteger sent = new AtomicInteger();
+
+        @Override
+        public void send(String id, String json) {
+            sent.incrementAndGet();
+        }
+
+        int count() {
+            return sent.get();
+        }
+    }
+
+    @Dependent
+    static class PlainThreads implements ManagedThreadFactory {
+        @Override
+        public Thread newThread(Runnable work) {
+            return new Thread(work);
+        }
+
+        @Override
+        public ForkJoinWorkerThread newThread(ForkJoinPool pool) {
+            return ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(pool);
+        }
+    }
+}
