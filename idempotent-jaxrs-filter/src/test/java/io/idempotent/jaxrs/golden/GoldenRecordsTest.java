@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Starts on the tables and Redis values that a release left, and responds to retries as that release did. */
-@Tag("smoke")
 class GoldenRecordsTest {
     static Stream<Arguments> installations() throws IOException {
         return releasesOn(Store.H2, Store.REDIS);
@@ -53,6 +52,7 @@ class GoldenRecordsTest {
         recordsOfARelease_areReplayed("9ed35838-encrypted", Store.H2);
     }
 
+    @Tag("smoke")
     @Tag("slow")
     @ParameterizedTest(name = "{0} on {1}")
     @MethodSource("installations")
@@ -66,6 +66,7 @@ class GoldenRecordsTest {
         }
     }
 
+    @Tag("smoke")
     @Tag("slow")
     @ParameterizedTest
     @CsvSource({"8082cc0e-encrypted, 1.2", "49d120ac-level-1.2, 1.3"})
