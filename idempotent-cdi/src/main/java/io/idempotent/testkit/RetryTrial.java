@@ -10,7 +10,7 @@ import java.util.concurrent.Callable;
 import jakarta.enterprise.inject.spi.CDI;
 
 import io.idempotent.internal.cdi.IdempotencyRuntime;
-import io.idempotent.internal.cdi.runtime.Bootstrap;
+import io.idempotent.internal.cdi.runtime.Library;
 import io.idempotent.internal.protocol.call.CallListener;
 import io.idempotent.internal.protocol.call.SyncDriver;
 import org.junit.jupiter.api.function.Executable;
@@ -31,14 +31,14 @@ final class RetryTrial {
     private final Findings findings = new Findings();
 
     RetryTrial(Executable call, Set<String> ignoredTables) {
-        Bootstrap library = findLibrary();
+        Library library = findLibrary();
         this.driver = library.drivers().sync();
         this.call = call;
         this.databases = new TestedDatabases(library.stores().datasources(), ignoredTables);
         this.commits = new FailingCommits(new OwnCalls(library.drivers()), databases::rememberTenant);
     }
 
-    private static Bootstrap findLibrary() {
+    private static Library findLibrary() {
         try {
             return CDI.current().select(IdempotencyRuntime.class).get().deployedLibrary();
         } catch (RuntimeException | NoClassDefFoundError absent) {

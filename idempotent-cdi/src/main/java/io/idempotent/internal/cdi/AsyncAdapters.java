@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionStage;
 import jakarta.interceptor.InvocationContext;
 
 import io.idempotent.IdempotencyException;
-import io.idempotent.internal.cdi.runtime.Bootstrap;
+import io.idempotent.internal.cdi.runtime.Library;
 import io.idempotent.internal.protocol.call.AsyncDriver;
 import io.idempotent.internal.protocol.call.CallDriver.Caller;
 import io.idempotent.internal.protocol.call.CallDriver.Invocation;
@@ -61,8 +61,7 @@ final class AsyncAdapters {
 
     /** Runs a call whose attempt ends with the method and its transaction, and does not wait for an HTTP response. */
     static @Nullable Object runForCaller(
-            Bootstrap library, Call call, Caller caller, InvocationContext invocation, Invocation rest)
-            throws Exception {
+            Library library, Call call, Caller caller, InvocationContext invocation, Invocation rest) throws Exception {
         return runPerSubscription(
                 invocation, rest, adapted -> runInSameTenant(library, call, caller, invocation, adapted));
     }
@@ -133,8 +132,7 @@ final class AsyncAdapters {
 
     /** Passes the call to its driver, and checks that an asynchronous method still has the tenant of its key. */
     private static @Nullable Object runInSameTenant(
-            Bootstrap library, Call call, Caller caller, InvocationContext invocation, Invocation rest)
-            throws Exception {
+            Library library, Call call, Caller caller, InvocationContext invocation, Invocation rest) throws Exception {
         Operation operation = call.operation();
         TenantCheck tenants = library.callFactory().tenantCheck();
         if (Mutiny.returnsUni(invocation.getMethod())) {

@@ -29,9 +29,9 @@ import io.idempotent.internal.cdi.check.ReachedCode;
 import io.idempotent.internal.cdi.lookup.CdiLookup;
 import io.idempotent.internal.cdi.request.ResourceOperations;
 import io.idempotent.internal.cdi.request.RollbackCheck;
-import io.idempotent.internal.cdi.runtime.Bootstrap;
 import io.idempotent.internal.cdi.runtime.CallerNames;
-import io.idempotent.internal.cdi.runtime.LazyBootstrap;
+import io.idempotent.internal.cdi.runtime.LazyLibrary;
+import io.idempotent.internal.cdi.runtime.Library;
 import io.idempotent.internal.protocol.attempt.JoinedCalls;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.protocol.state.Transaction;
@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 public class HttpBridge implements Bridge {
-    private final Supplier<LazyBootstrap> library;
+    private final Supplier<LazyLibrary> library;
     private final Supplier<CdiLookup> server;
     private final Map<Class<?>, Object> shared = new ConcurrentHashMap<>();
     private final RequestState state;
@@ -298,7 +298,7 @@ public class HttpBridge implements Bridge {
         return library.get().settings();
     }
 
-    private Bootstrap ensureStarted() {
+    private Library ensureStarted() {
         return library.get().started();
     }
 }

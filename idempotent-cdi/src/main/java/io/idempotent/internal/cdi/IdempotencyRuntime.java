@@ -29,11 +29,11 @@ import io.idempotent.internal.cdi.check.DeployedApplication;
 import io.idempotent.internal.cdi.check.RetainedBeans;
 import io.idempotent.internal.cdi.check.changes.DeployedOperation;
 import io.idempotent.internal.cdi.lookup.CdiLookup;
-import io.idempotent.internal.cdi.runtime.Bootstrap;
 import io.idempotent.internal.cdi.runtime.DeployedStores;
 import io.idempotent.internal.cdi.runtime.EntryPoints;
 import io.idempotent.internal.cdi.runtime.GracefulShutdown;
-import io.idempotent.internal.cdi.runtime.LazyBootstrap;
+import io.idempotent.internal.cdi.runtime.LazyLibrary;
+import io.idempotent.internal.cdi.runtime.Library;
 import io.idempotent.internal.cdi.runtime.MonitoringSetup;
 import io.idempotent.internal.cdi.runtime.ShutdownRequests;
 import io.idempotent.internal.cdi.runtime.Stores;
@@ -56,8 +56,8 @@ import io.idempotent.spi.RunningRequests;
 public class IdempotencyRuntime {
     private final Optional<Instance<Object>> beans;
     private final Optional<BeanContainer> container;
-    private final LazyBootstrap library =
-            new LazyBootstrap(this::application, this::createEntryPoints, this::drainRequests);
+    private final LazyLibrary library =
+            new LazyLibrary(this::application, this::createEntryPoints, this::drainRequests);
     private volatile Optional<Components> components = Optional.empty();
     private volatile boolean awaitsServlets;
     private volatile boolean rejectsRequests;
@@ -159,7 +159,7 @@ public class IdempotencyRuntime {
         return Quarkus.isArc(container.orElseThrow());
     }
 
-    LazyBootstrap library() {
+    LazyLibrary library() {
         return library;
     }
 
@@ -192,7 +192,7 @@ public class IdempotencyRuntime {
     }
 
     /** Returns the started library, for the test kit. */
-    public Bootstrap deployedLibrary() {
+    public Library deployedLibrary() {
         return library.started();
     }
 
@@ -254,7 +254,7 @@ public class IdempotencyRuntime {
 
     /** Returns the object that waits for running calls, or empty if the library has not started. */
     private Optional<GracefulShutdown> shutdown() {
-        return library.ifStarted().map(Bootstrap::shutdown);
+        return library.ifStarted().map(Library::shutdown);
     }
 
     @PreDestroy
@@ -313,9 +313,9 @@ public class IdempotencyRuntime {
 
     Monitoring createMonitoring() {
         return library.startOnce()
-                .map(Bootstrap::monitoring)
-                .orElseGet(() -> new LateMonitoring(() ->
-                        library.startOnce().map(Bootstrap::monitoring).orElseGet(MonitoringSetup::withoutStores)));
+                .map(Library::monitoring)
+                .orElseGet(() -> new LateMonitoring(
+                        () -> library.startOnce().map(Library::monitoring).orElseGet(MonitoringSetup::withoutStores)));
     }
 
     Idempotency createIdempotency() {

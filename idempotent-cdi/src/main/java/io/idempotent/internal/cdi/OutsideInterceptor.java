@@ -20,7 +20,7 @@ import io.idempotent.Idempotent;
 import io.idempotent.internal.cdi.RequestState.Offer;
 import io.idempotent.internal.cdi.check.BeanMethod;
 import io.idempotent.internal.cdi.check.DeploymentChecks;
-import io.idempotent.internal.cdi.runtime.Bootstrap;
+import io.idempotent.internal.cdi.runtime.Library;
 import io.idempotent.internal.protocol.call.CallDriver.Caller;
 import io.idempotent.internal.protocol.call.CallDriver.Invocation;
 import io.idempotent.internal.protocol.call.HttpDriver;
@@ -92,7 +92,7 @@ public class OutsideInterceptor implements Serializable {
             return AsyncAdapters.runAfterStart(
                     invocation, () -> runtime.library().startedFor(method, beanClass), () -> intercept(invocation));
         }
-        Bootstrap library = runtime.library().startedFor(method, beanClass);
+        Library library = runtime.library().startedFor(method, beanClass);
         Operation operation = library.operations().of(method, beanClass);
         Callable<@Nullable Object> flow = () -> chooseAndRunFlow(library, operation, invocation);
         try {
@@ -103,7 +103,7 @@ public class OutsideInterceptor implements Serializable {
         }
     }
 
-    private @Nullable Object chooseAndRunFlow(Bootstrap library, Operation operation, InvocationContext invocation)
+    private @Nullable Object chooseAndRunFlow(Library library, Operation operation, InvocationContext invocation)
             throws Exception {
         Method method = invocation.getMethod();
         if (!operation.definition().isForRequests()) {
@@ -125,8 +125,8 @@ public class OutsideInterceptor implements Serializable {
     }
 
     /** Reads the key from the method's arguments, and begins an attempt unless the call is a duplicate. */
-    private @Nullable Object runWithKeyFromArguments(
-            Bootstrap library, Operation operation, InvocationContext invocation) throws Exception {
+    private @Nullable Object runWithKeyFromArguments(Library library, Operation operation, InvocationContext invocation)
+            throws Exception {
         Offer offer = takeOfferedRequest(library, invocation.getMethod());
         if (offer != null && lastsUntilResponse(operation, offer)) {
             return runUntilResponse(library, operation, offer, invocation);
@@ -143,7 +143,7 @@ public class OutsideInterceptor implements Serializable {
 
     /** Begins an attempt that stores the response of the HTTP request, and so ends only when that response is known. */
     private @Nullable Object runUntilResponse(
-            Bootstrap library, Operation operation, Offer offer, InvocationContext invocation) throws Exception {
+            Library library, Operation operation, Offer offer, InvocationContext invocation) throws Exception {
         ServedRequest request = offer.request();
         Operation adapted = operation.withResponseFormat(request.format());
         Call call = library.callFactory().call(adapted, invocation.getParameters());
@@ -156,7 +156,7 @@ public class OutsideInterceptor implements Serializable {
 
     /** Continues the attempt that the JAX-RS filter has begun with the key in the request's header. */
     private @Nullable Object runWithKeyFromRequest(
-            Bootstrap library, Operation operation, RequestAttempt attempt, InvocationContext invocation)
+            Library library, Operation operation, RequestAttempt attempt, InvocationContext invocation)
             throws Exception {
         HttpDriver http = library.drivers().http();
         if (attempt.respondsLater() && !operation.isAsync()) {
@@ -169,7 +169,7 @@ public class OutsideInterceptor implements Serializable {
     }
 
     /** Runs a method with an optional header key that Java code has called. Only the rollback rules apply. */
-    private @Nullable Object runJavaCallWithoutKey(Bootstrap library, Operation operation, InvocationContext invocation)
+    private @Nullable Object runJavaCallWithoutKey(Library library, Operation operation, InvocationContext invocation)
             throws Exception {
         HttpDriver http = library.drivers().http();
         http.withoutKey(operation.name(), library.callFactory().tenantCheck().current());
@@ -179,7 +179,7 @@ public class OutsideInterceptor implements Serializable {
     }
 
     /** Runs the method for a request that has omitted its optional key. Only the rollback rules apply. */
-    private @Nullable Object runRequestWithoutKey(Bootstrap library, Operation operation, InvocationContext invocation)
+    private @Nullable Object runRequestWithoutKey(Library library, Operation operation, InvocationContext invocation)
             throws Exception {
         Caller caller = classifyCaller(operation, invocation);
         KeylessRollback rules = library.drivers().http().keyless(operation, caller, /* isRequest= */ true);
@@ -187,7 +187,7 @@ public class OutsideInterceptor implements Serializable {
     }
 
     /** Returns the HTTP request that the method serves as a resource method, or null if there is none. */
-    private @Nullable Offer takeOfferedRequest(Bootstrap library, Method method) {
+    private @Nullable Offer takeOfferedRequest(Library library, Method method) {
         if (!library.operations().isOffered(method)) {
             return null;
         }
@@ -217,7 +217,7 @@ public class OutsideInterceptor implements Serializable {
         return operation;
     }
 
-    private Call createCall(Bootstrap library, Operation operation, InvocationContext invocation) {
+    private Call createCall(Library library, Operation operation, InvocationContext invocation) {
         Call call = library.callFactory().call(operation, invocation.getParameters());
         if (operation.definition().hasPeriod()) {
             return call.on(Schedulers.of(invocation, runtime.lookup()));
@@ -240,7 +240,7 @@ public class OutsideInterceptor implements Serializable {
     }
 
     private InvocationState.Services services() {
-        Bootstrap library = runtime.library().started();
+        Library library = runtime.library().started();
         TenantCheck tenantCheck = library.callFactory().tenantCheck();
         return new InvocationState.Services(
                 library.drivers(), tenantCheck, () -> runtime.lookup().isInServer());

@@ -16,7 +16,7 @@ import io.idempotent.IdempotencyContext;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.KeyedCall;
 import io.idempotent.internal.cdi.IdempotencyRuntime;
-import io.idempotent.internal.cdi.runtime.Bootstrap;
+import io.idempotent.internal.cdi.runtime.Library;
 import io.idempotent.internal.protocol.call.CallListener;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.TestDatabase;
@@ -71,7 +71,7 @@ class RetriesTest {
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContainingAll(texts)
                 .hasMessageNotContaining(KEY);
-        Bootstrap library = application.bean(IdempotencyRuntime.class).deployedLibrary();
+        Library library = application.bean(IdempotencyRuntime.class).deployedLibrary();
         assertThat(library.drivers().sync().replaceListener(CallListener.NONE, CallListener.NONE))
                 .isTrue();
     }

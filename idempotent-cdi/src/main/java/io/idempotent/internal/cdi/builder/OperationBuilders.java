@@ -8,13 +8,13 @@ import jakarta.enterprise.util.TypeLiteral;
 
 import io.idempotent.Idempotency;
 import io.idempotent.OperationBuilder;
-import io.idempotent.internal.cdi.runtime.Bootstrap;
-import io.idempotent.internal.cdi.runtime.LazyBootstrap;
+import io.idempotent.internal.cdi.runtime.LazyLibrary;
+import io.idempotent.internal.cdi.runtime.Library;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.support.settings.Overrides;
 
 /** Implements {@link Idempotency}, whose builders create a {@link DefinedOperation}. Thread-safe. */
-public record OperationBuilders(LazyBootstrap library) implements Idempotency {
+public record OperationBuilders(LazyLibrary library) implements Idempotency {
     @Override
     public OperationBuilder<Void> operation(String name) {
         return createBuilder(name, Void.class);
@@ -32,7 +32,7 @@ public record OperationBuilders(LazyBootstrap library) implements Idempotency {
 
     private <T> OperationBuilder<T> createBuilder(String name, Type result) {
         return new OperationBuilder<>(name, (members, boundary) -> {
-            Bootstrap started = library.started(members.containsKey(Overrides.DATASOURCE));
+            Library started = library.started(members.containsKey(Overrides.DATASOURCE));
             Operation operation = started.operations().of(members, result, boundary);
             return new DefinedOperation<>(
                     started.drivers(), started.callFactory(), started.boundaries(), operation, result != Void.class);

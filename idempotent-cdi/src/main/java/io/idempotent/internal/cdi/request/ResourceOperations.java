@@ -7,8 +7,8 @@ import java.util.Optional;
 
 import io.idempotent.Durability;
 import io.idempotent.internal.cdi.check.BeanMethod;
-import io.idempotent.internal.cdi.runtime.Bootstrap;
-import io.idempotent.internal.cdi.runtime.LazyBootstrap;
+import io.idempotent.internal.cdi.runtime.LazyLibrary;
+import io.idempotent.internal.cdi.runtime.Library;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.protocol.state.RequestMode;
 import io.idempotent.internal.support.settings.Message;
@@ -18,10 +18,10 @@ import io.idempotent.spi.KeyedOperation;
 
 /** Finds the operation of a resource method, and decides how the method's requests begin their attempts. */
 public final class ResourceOperations {
-    private final LazyBootstrap library;
+    private final LazyLibrary library;
     private final Handover handover;
 
-    public ResourceOperations(LazyBootstrap library, Handover handover) {
+    public ResourceOperations(LazyLibrary library, Handover handover) {
         this.library = library;
         this.handover = handover;
     }
@@ -50,7 +50,7 @@ public final class ResourceOperations {
     }
 
     private KeyedOperation createKeyedOperation(BeanMethod resource, Operation idempotent, RequestMode mode) {
-        Bootstrap started = library.started();
+        Library started = library.started();
         return new KeyedMethod(
                 resource,
                 idempotent,

@@ -82,14 +82,14 @@ final class LibraryStarter {
      *
      * @param isNeeded whether to start even then, because an operation that was unknown at startup names a datasource
      */
-    static Optional<Bootstrap> start(DeployedApplication application, EntryPoints entryPoints, boolean isNeeded) {
+    static Optional<Library> start(DeployedApplication application, EntryPoints entryPoints, boolean isNeeded) {
         Config config = ConfigProvider.getConfig();
         warnOfIneffectiveSettings(config);
         LibraryStarter starter = new LibraryStarter(application, entryPoints, SettingsReader.read(config));
         try {
             return starter.checkAndStart(isNeeded);
         } catch (RuntimeException | Error failed) {
-            Bootstrap.close(starter.resources);
+            Library.close(starter.resources);
             throw failed;
         }
     }
@@ -110,7 +110,7 @@ final class LibraryStarter {
      * Checks the deployment, and creates all components. An invalid setting is replaced by its default for the checks,
      * so that one failed deployment also reports all other problems.
      */
-    private Optional<Bootstrap> checkAndStart(boolean isNeeded) {
+    private Optional<Library> checkAndStart(boolean isNeeded) {
         checkEncryptionKeys();
         List<BeanMethod> methods = application.idempotentMethods();
         checkInterceptors(methods);
@@ -178,7 +178,7 @@ final class LibraryStarter {
     }
 
     /** Creates the components of a deployment that has passed its checks, and starts their background work. */
-    private Bootstrap startComponents(
+    private Library startComponents(
             Stores stores, Operations operations, Optional<Telemetry> telemetry, NamingContext naming) {
         Renewals renewals = Renewals.started(System::nanoTime, DaemonThreads.of(server, "renewals"));
         resources.add(0, renewals);
@@ -205,7 +205,7 @@ final class LibraryStarter {
         GracefulShutdown shutdown =
                 new GracefulShutdown(drivers.running(), settings.shutdownTimeout(), settings.shutdownAwaitsAllCalls());
         resources.add(0, shutdown);
-        return new Bootstrap(
+        return new Library(
                 drivers,
                 operations,
                 new CallBoundaries(server),

@@ -15,11 +15,11 @@ import io.idempotent.internal.support.settings.Settings;
 import org.jspecify.annotations.Nullable;
 
 /** Starts the library once, when the application starts or when a call needs it before that. Thread-safe. */
-public final class LazyBootstrap {
+public final class LazyLibrary {
     private final Supplier<DeployedApplication> deployed;
     private final Supplier<EntryPoints> entryPoints;
     private final Runnable beforeServerStops;
-    private volatile @Nullable Bootstrap started;
+    private volatile @Nullable Library started;
     private volatile @Nullable Settings settings;
     private volatile boolean isUnused;
     private volatile boolean hasApplicationStarted;
@@ -30,7 +30,7 @@ public final class LazyBootstrap {
      *
      * @param beforeServerStops runs before {@link Helidon} stops its server, if the library has started
      */
-    public LazyBootstrap(
+    public LazyLibrary(
             Supplier<DeployedApplication> deployed, Supplier<EntryPoints> entryPoints, Runnable beforeServerStops) {
         this.deployed = deployed;
         this.entryPoints = entryPoints;
@@ -55,12 +55,12 @@ public final class LazyBootstrap {
     }
 
     /** Returns the library if it has started, and does not start it. */
-    public Optional<Bootstrap> ifStarted() {
+    public Optional<Library> ifStarted() {
         return Optional.ofNullable(started);
     }
 
-    public Bootstrap started() {
-        Bootstrap known = started;
+    public Library started() {
+        Library known = started;
         if (known != null) {
             return known;
         }
@@ -73,8 +73,8 @@ public final class LazyBootstrap {
      * Returns the library for a method, which may be one that the server has hidden during deployment. If that method
      * names a datasource, the library starts even without a configured store.
      */
-    public Bootstrap startedFor(Method method, Class<?> beanClass) {
-        Bootstrap known = started;
+    public Library startedFor(Method method, Class<?> beanClass) {
+        Library known = started;
         if (known != null) {
             return known;
         }
@@ -84,9 +84,9 @@ public final class LazyBootstrap {
     }
 
     /** Returns the library. For an operation that names a datasource, it starts even without a configured store. */
-    public Bootstrap started(boolean namesDatasource) {
+    public Library started(boolean namesDatasource) {
         if (started == null && namesDatasource && startOnce().isEmpty()) {
-            Optional<Bootstrap> late = startOnce(true);
+            Optional<Library> late = startOnce(true);
             if (late.isPresent() && hasApplicationStarted) {
                 late.get().applicationStarted();
             }
@@ -98,11 +98,11 @@ public final class LazyBootstrap {
      * Starts the library unless it has started. A call can trigger this before the start event, for example from
      * another bean's initialization. Returns empty if the application does not use the library.
      */
-    public Optional<Bootstrap> startOnce() {
+    public Optional<Library> startOnce() {
         return startOnce(false);
     }
 
-    private synchronized Optional<Bootstrap> startOnce(boolean isNeeded) {
+    private synchronized Optional<Library> startOnce(boolean isNeeded) {
         if (started == null && (!isUnused || isNeeded)) {
             DeployedApplication application = application();
             started = Modules.in(
@@ -122,11 +122,11 @@ public final class LazyBootstrap {
     /** Runs the checks that have waited for the application's own startup code. */
     public void applicationStarted() {
         hasApplicationStarted = true;
-        startOnce().ifPresent(Bootstrap::applicationStarted);
+        startOnce().ifPresent(Library::applicationStarted);
     }
 
     public synchronized void stop() {
-        ifStarted().ifPresent(Bootstrap::close);
+        ifStarted().ifPresent(Library::close);
         removeShutdownHandler.run();
     }
 }

@@ -30,7 +30,7 @@ import io.idempotent.spi.Monitoring;
  * @param shutdown waits for running calls
  * @param resources the resources to close when the application stops, in this order
  */
-public record Bootstrap(
+public record Library(
         Drivers drivers,
         Operations operations,
         CallBoundaries boundaries,
