@@ -2,32 +2,28 @@
 // Copyright the Idempotent for Jakarta EE authors
 package shop;
 
-import java.io.Serializable;
-
-import jakarta.faces.view.ViewScoped;
+import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 
 import io.idempotent.OperationInProgressException;
 
-/** The bean of {@code basket.xhtml}. It can be view-scoped, because the basket has the key. */
+/** The bean of {@code basket.xhtml}. It is request-scoped, so that a second click cannot overwrite its inputs. */
 @Named
-@ViewScoped
-@SuppressWarnings("serial") // The injected fields contain the container's serializable proxies.
-public class BasketPage implements Serializable {
-    private static final long serialVersionUID = 1L;
-
+@RequestScoped
+public class BasketPage {
     @Inject
     Orders orders;
 
     @Inject
     Basket basket;
 
+    private String address;
     private String message;
 
     public String submit() {
         try {
-            Orders.Receipt receipt = orders.placeBasket(basket.takeSnapshot());
+            Orders.Receipt receipt = orders.placeBasket(basket.takeSnapshot(), address);
             basket.subtract(receipt.basket());
             return "placed?faces-redirect=true&confirmation=" + receipt.order();
         } catch (OperationInProgressException running) {
@@ -36,6 +32,14 @@ public class BasketPage implements Serializable {
             message = rejected.getMessage();
         }
         return null;
+    }
+
+    public String getAddress() {
+        return address;
+    }
+
+    public void setAddress(String address) {
+        this.address = address;
     }
 
     public String getMessage() {

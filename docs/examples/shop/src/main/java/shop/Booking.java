@@ -21,6 +21,8 @@ public class Booking {
     @Column(precision = 19, scale = 4)
     BigDecimal amount;
 
+    String address;
+
     protected Booking() {}
 
     Booking(String orderNo, BigDecimal amount) {

@@ -48,16 +48,17 @@ public class Orders {
         return book(new Form(article, BigDecimal.ONE));
     }
 
-    /** The articles are no payload, because the basket is already empty when a resubmission arrives. */
+    /** There is no payload, because every resubmission needs the receipt, even with an empty or changed basket. */
     @Transactional
     @Idempotent(name = "place-basket", key = "#{basket.id}", whenInProgress = WhenInProgress.WAIT, waitLimit = "20s")
-    public Receipt placeBasket(Basket.Snapshot basket) {
+    public Receipt placeBasket(Basket.Snapshot basket, String address) {
         if (basket.quantities().isEmpty()) {
             throw new EmptyBasketException();
         }
         String articles = String.join(", ", new TreeSet<>(basket.quantities().keySet()));
         int total = basket.quantities().values().stream().reduce(0, Integer::sum);
         long order = book(new Form(articles, BigDecimal.valueOf(total)));
+        entities.find(Booking.class, order).address = address;
         return new Receipt(order, basket);
     }
 

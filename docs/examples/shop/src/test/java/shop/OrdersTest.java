@@ -52,7 +52,7 @@ class OrdersTest {
     @Test
     void articlesThatAreAddedDuringAnOrder_stayInTheBasket() {
         basket.add("tea");
-        Orders.Receipt slowClick = orders.placeBasket(basket.takeSnapshot());
+        Orders.Receipt slowClick = orders.placeBasket(basket.takeSnapshot(), "home");
         basket.add("tea");
         basket.add("milk");
 
@@ -65,7 +65,7 @@ class OrdersTest {
     }
 
     private long orderBasket() {
-        Orders.Receipt receipt = orders.placeBasket(basket.takeSnapshot());
+        Orders.Receipt receipt = orders.placeBasket(basket.takeSnapshot(), "home");
         basket.subtract(receipt.basket());
         return receipt.order();
     }

@@ -136,9 +136,20 @@ abstract class FormContract {
         }
     }
 
-    /** The first redirect destroys the view's bean while the other submissions are running. */
     @Test
-    void burstOnAViewScopedPage_getsOneConfirmation() {
+    void resubmittedBasket_keepsItsFirstAddress() {
+        try (Visit visit = new Visit(browser, Form.BASKET, shop)) {
+            Tab tab = visit.openForm().enter("tea");
+            for (String address : List.of("home", "office")) {
+                tab.open().browser().value("document.getElementById('order:address').value = '" + address + "'");
+                tab.resubmit("tea");
+            }
+        }
+        assertThat(shop.query("SELECT address FROM booking")).containsExactly("home");
+    }
+
+    @Test
+    void burstOnABasket_getsOneConfirmation() {
         try (Visit visit = new Visit(browser, Form.FACES_WITH_ID, shop)) {
             Tab tab = visit.openForm().visit("basket.xhtml").click("add:tea");
             String responses = tab.browser().text("""
