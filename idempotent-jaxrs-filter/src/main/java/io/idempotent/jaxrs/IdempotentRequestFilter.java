@@ -79,7 +79,8 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
 
     @Override
     public void filter(ContainerRequestContext request) throws IOException {
-        EventLoopRequest.returnAfter(request, () -> decide(request));
+        // On Quarkus REST, an earlier filter may have moved this request to a worker thread.
+        EventLoopRequest.runThenResumeOnEventLoop(request, () -> decide(request));
     }
 
     private void decide(ContainerRequestContext request) throws IOException {
@@ -138,6 +139,8 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
             return ResponseStatus.OF_TOKEN;
         }
         boolean isAnonymous = read.request().principal().isEmpty();
+        // A header that retries need not repeat may be a signature. A 400 must then release the key, so that the
+        // response to a forged request is not replayed to the real one.
         return isAnonymous && getOrCreateSetup().readsUncomparedHeader()
                 ? ResponseStatus.OF_UNVERIFIED_REQUEST
                 : ResponseStatus.OF_COMPARED_REQUEST;

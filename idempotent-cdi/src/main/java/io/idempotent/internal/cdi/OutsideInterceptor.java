@@ -97,7 +97,7 @@ public class OutsideInterceptor implements Serializable {
         Callable<@Nullable Object> flow = () -> chooseAndRunFlow(library, operation, invocation);
         try {
             return library.boundaries()
-                    .<@Nullable Object>runSeparated(operation.warnings(), operation.transaction(), flow);
+                    .<@Nullable Object>runWithServerWorkarounds(operation.warnings(), operation.transaction(), flow);
         } catch (IdempotencyException rejection) {
             return AsyncAdapters.deliverRejection(method, operation, rejection);
         }

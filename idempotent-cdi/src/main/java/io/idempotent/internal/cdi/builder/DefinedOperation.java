@@ -111,7 +111,7 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
             };
             Callable<@Nullable Object> idempotentCall =
                     () -> runOnce(createCall(callFactory::call), skipped::set, observedWork);
-            T value = (T) boundaries.<@Nullable Object>runSeparated(
+            T value = (T) boundaries.<@Nullable Object>runWithServerWorkarounds(
                     operation.warnings(), operation.transaction(), idempotentCall);
             Optional<Exception> inProgress = Optional.ofNullable(skipped.get());
             Status duplicate = inProgress.isPresent() ? Status.IN_PROGRESS : Status.REPLAYED;
@@ -210,7 +210,7 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
         requireNoResult("runBatch()");
         boolean joins = operation.transaction() != TransactionBoundary.REQUIRES_NEW;
         TransactionBoundary boundary = joins ? TransactionBoundary.REQUIRED : TransactionBoundary.REQUIRES_NEW;
-        return boundaries.runSeparated(
+        return boundaries.runWithServerWorkarounds(
                 operation.warnings(),
                 boundary,
                 () -> new Batch<E>(drivers, tenantCheck(), operation, items, key, work)
@@ -222,7 +222,7 @@ final class DefinedOperation<T> implements IdempotentOperation<T> {
             List<? extends E> items, Function<? super E, KeyedCall<T>> key, ItemAction<? super E> work)
             throws Exception {
         requireNoResult("runEach()");
-        return boundaries.runSeparated(
+        return boundaries.runWithServerWorkarounds(
                 operation.warnings(),
                 TransactionBoundary.REQUIRED,
                 () -> new Batch<E>(drivers, tenantCheck(), operation, items, key, work)

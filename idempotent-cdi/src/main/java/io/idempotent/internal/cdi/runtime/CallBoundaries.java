@@ -45,7 +45,7 @@ public final class CallBoundaries {
      * committed. Narayana would let a {@code REQUIRED} method join that finished transaction, and the method would in
      * effect run without one. So the finished transaction is suspended during the call.
      */
-    public <T extends @Nullable Object> T runSeparated(
+    public <T extends @Nullable Object> T runWithServerWorkarounds(
             Warnings warnings, TransactionBoundary boundary, Callable<T> call) throws Exception {
         if (CallingComponent.leavesConnectionBehind(boundary)) {
             warnings.once(

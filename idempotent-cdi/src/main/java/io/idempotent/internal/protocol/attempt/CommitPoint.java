@@ -259,7 +259,7 @@ public final class CommitPoint {
                 }
             }
             if (step == CommitStep.WRITE_RESULT || step == CommitStep.WRITE_FAILURE) {
-                LateCommit.watch(attempt, transaction);
+                LateCommit.restartRetentionIfLate(attempt, transaction);
             }
         });
     }

@@ -25,7 +25,7 @@ final class LateCommit {
     }
 
     /** Follows the transaction in which the attempt has just written its outcome. */
-    static void watch(Attempt attempt, Transaction transaction) {
+    static void restartRetentionIfLate(Attempt attempt, Transaction transaction) {
         if (attempt.call().definition().hasShortRetention() && attempt.store().completesInTransaction()) {
             LateCommit commit = new LateCommit(attempt);
             // An application's store cannot restart a retention, so it only gets the warning.

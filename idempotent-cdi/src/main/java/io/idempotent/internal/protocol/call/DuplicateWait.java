@@ -46,7 +46,7 @@ final class DuplicateWait {
     }
 
     /** Asks for a key so that a call which waits gets the first call's result, however long its commit takes. */
-    static <T> T despiteSlowCommit(Call call, Supplier<T> asking) {
+    static <T> T retainOutcomeWhileWaiting(Call call, Supplier<T> asking) {
         return watchOfShortRetention(call)
                 .map(watch -> watch.awaiting(call.digest(), asking))
                 .orElseGet(asking);

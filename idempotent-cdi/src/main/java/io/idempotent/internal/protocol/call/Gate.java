@@ -141,15 +141,15 @@ final class Gate {
         }
         if (held.isPresent() && !(joins && hasReleasedKey(held.get()))) {
             GuardedTransaction.requireNotUndone(transaction.orElseThrow(), held.get());
-            return replayFromOwnTransaction(
-                    call, held.get(), joins || call.operation().isAsync());
+            boolean mayReplayUncommitted = joins || call.operation().isAsync();
+            return replayFromOwnTransaction(call, held.get(), mayReplayUncommitted);
         }
         // If an earlier attempt in this transaction held and released the key, reuse that attempt's owner id. Until the
         // transaction ends, the database and any cache in front of it still lock the key for that id, so a new id could
         // not acquire the key.
         Owner owner = held.map(attempt -> attempt.hold().owner()).orElseGet(Owner::fresh);
         boolean mayWait = entry != Entry.BATCH_ITEM || transaction.isEmpty();
-        return DuplicateWait.despiteSlowCommit(
+        return DuplicateWait.retainOutcomeWhileWaiting(
                 call,
                 () -> joins && entry != Entry.RESERVING_CALL && call.operation().recordsInTransaction()
                         ? claim(call, transaction.get(), owner, mayWait)
@@ -187,7 +187,7 @@ final class Gate {
     }
 
     private Decision concludeClaim(Call call, Transaction transaction, Acquisition found, long askedAt) {
-        Acquisition reply = store.reclaimIfOutdated(call, found);
+        Acquisition reply = store.reclaimIfJobIsDue(call, found);
         if (reply instanceof Acquisition.Acquired acquired) {
             return new Decision.Run(starter.beginClaimed(call, acquired, transaction, askedAt), acquired.tookOver());
         }
@@ -303,12 +303,12 @@ final class Gate {
     /**
      * Replays or rejects a duplicate whose key the current transaction already holds. The store is not asked, because
      * it would wait for this very transaction. The outcome is not committed yet, so it is replayed only to a method
-     * that joins the transaction.
+     * that joins the transaction, or to an asynchronous method whose first call has started in it.
      */
-    private Decision replayFromOwnTransaction(Call call, Attempt held, boolean joins) {
+    private Decision replayFromOwnTransaction(Call call, Attempt held, boolean mayReplayUncommitted) {
         requireSameFingerprint(call, held);
         Optional<Bytes> outcome = outcomeOf(held);
-        if (joins && outcome.isPresent()) {
+        if (mayReplayUncommitted && outcome.isPresent()) {
             return replay(call, outcome.get());
         }
         throw CallRejections.inProgress(call, call.definition().retryAfter());

@@ -116,7 +116,7 @@ final class StoreClient {
     }
 
     /** Claims the key again if a claim has found an outdated record of a periodic job. Any other reply stands. */
-    Acquisition reclaimIfOutdated(Call call, Acquisition reply) {
+    Acquisition reclaimIfJobIsDue(Call call, Acquisition reply) {
         return call.definition().hasPeriod()
                 ? jobs.recheck(call, reply, () -> claimAgain(call, Optional.empty()), true)
                 : reply;

@@ -141,7 +141,7 @@ public final class RedisStore implements IdempotencyStore, RecordCache, JobStore
 
     @Override
     public boolean expire(Hold hold) {
-        return executeTransition(scripts.expire(hold)) == Transition.APPLIED;
+        return executeTransition(scripts.deleteSuccessOfDueJob(hold)) == Transition.APPLIED;
     }
 
     @Override
@@ -161,7 +161,7 @@ public final class RedisStore implements IdempotencyStore, RecordCache, JobStore
             return Transition.NOT_OWNER;
         }
         Hold hold = PackedRecord.holdOf(digest, (byte[]) reply.get(0));
-        return executeTransition(scripts.expire(hold));
+        return executeTransition(scripts.deleteSuccessOfDueJob(hold));
     }
 
     @Override

@@ -302,13 +302,11 @@ final class Scripts {
     }
 
     Step release(Hold hold) {
-        return transition(
-                "release", hold, List.of(PackedRecord.inProgress(hold), packCompletedRecord(hold, Bytes.empty())));
+        return transition("release", hold, List.of(PackedRecord.inProgress(hold), packSuccessPrefix(hold)));
     }
 
-    Step expire(Hold hold) {
-        return transition(
-                "expire", hold, List.of(PackedRecord.inProgress(hold), packCompletedRecord(hold, Bytes.empty())));
+    Step deleteSuccessOfDueJob(Hold hold) {
+        return transition("expire", hold, List.of(PackedRecord.inProgress(hold), packSuccessPrefix(hold)));
     }
 
     Step evict(Hold hold) {
@@ -320,6 +318,11 @@ final class Scripts {
                 "overwrite",
                 hold,
                 List.of(PackedRecord.inProgress(hold), PackedRecord.marker(hold), millis(retention)));
+    }
+
+    /** Returns the bytes by which a script recognizes this attempt's success. They are only compared, and never written. */
+    private byte[] packSuccessPrefix(Hold hold) {
+        return packCompletedRecord(hold, Bytes.empty());
     }
 
     private byte[] packCompletedRecord(Hold hold, Bytes outcome) {

@@ -194,7 +194,7 @@ final class SqlAcquisition {
         if (fault == Fault.ROLLED_BACK) {
             // A database can report this kind of lock timeout at once, while it is allocating new row ids. Give it a
             // moment to finish before the check below.
-            Backoff.pause(2);
+            Backoff.pause(/* tries= */ 2);
         }
         try {
             return isLockedByCall() ? Optional.of(reportLocked()) : Optional.empty();

@@ -69,13 +69,13 @@ public final class EventLoopRequest {
      * Runs the work of a request filter. If {@link #leaveEventLoop} has moved the request to a worker thread, the
      * request afterwards returns to its event loop, where the resource method or the exception mapper runs.
      */
-    public static void returnAfter(ContainerRequestContext request, Filtering filter) throws IOException {
+    public static void runThenResumeOnEventLoop(ContainerRequestContext request, Filtering filter) throws IOException {
         if (request.getProperty(MOVED) == null) {
             filter.run();
             return;
         }
         request.removeProperty(MOVED);
-        new QuarkusRequest(request).returnAfter(filter);
+        new QuarkusRequest(request).runThenResumeOnEventLoop(filter);
     }
 
     /**

@@ -30,7 +30,7 @@ final class QuarkusRequest {
         context.resume(executor);
     }
 
-    void returnAfter(EventLoopRequest.Filtering filter) {
+    void runThenResumeOnEventLoop(EventLoopRequest.Filtering filter) {
         try {
             filter.run();
             if (context.hasInputStream()
