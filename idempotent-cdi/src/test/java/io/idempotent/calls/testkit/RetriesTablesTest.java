@@ -9,7 +9,11 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
+import io.idempotent.Idempotency;
+import io.idempotent.IdempotentOperation;
 import io.idempotent.KeyedCall;
+import io.idempotent.Recovery;
+import io.idempotent.TransactionBoundary;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.OnDatabases;
@@ -48,14 +52,18 @@ class RetriesTablesTest {
     @Test
     @Tag("slow")
     void datasourceBean_isReadAlthoughItHasNoRecords() {
-        try (Application application = Application.start(
-                database, Map.of("idempotent.store", "memory"), TrialShop.class, TrialShop.Charges.class)) {
+        try (Application application = Application.start(database, Map.of("idempotent.store", "memory"))) {
             application.execute("CREATE TABLE audit (id INT)");
-            TrialShop shop = application.bean(TrialShop.class);
+            IdempotentOperation<Void> send = application
+                    .bean(Idempotency.class)
+                    .operation("send")
+                    .transaction(TransactionBoundary.NOT_SUPPORTED)
+                    .recovery(Recovery.RETRY)
+                    .build();
             KeyedCall.Action audit = () -> application.execute("INSERT INTO audit VALUES (NULL)");
 
             assertThatThrownBy(() -> Retries.assertSafe(
-                            () -> shop.send("a", audit), () -> application.number("SELECT COUNT(*) FROM audit")))
+                            () -> send.key("a").run(audit), () -> application.number("SELECT COUNT(*) FROM audit")))
                     .hasMessageFindingMatch("(?i)changes the table \\S*audit");
         }
     }

@@ -60,7 +60,7 @@ class TrialShop {
     }
 
     @Transactional
-    @Idempotent(name = "tick", period = "1h")
+    @Idempotent(name = "tick", key = "tick", period = "1h")
     public void tick(KeyedCall.Action work) throws Exception {
         work.run();
     }

@@ -6,7 +6,9 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -55,7 +57,7 @@ final class Gate {
     private final LongSupplier ticker;
     private final EventPublisher events;
     private final Clock clock = Clock.systemUTC();
-    private volatile CallListener listener = CallListener.NONE;
+    private final AtomicReference<CallListener> listener = new AtomicReference<>(CallListener.NONE);
 
     Gate(
             Supplier<Optional<Transaction>> transactions,
@@ -76,16 +78,12 @@ final class Gate {
         this.events = events;
     }
 
-    synchronized boolean replaceListener(CallListener expected, CallListener next) {
-        if (!listener.equals(expected)) {
-            return false;
-        }
-        listener = next;
-        return true;
+    boolean replaceListener(CallListener expected, CallListener next) {
+        return listener.compareAndSet(expected, next);
     }
 
     CallListener listener() {
-        return listener;
+        return Objects.requireNonNull(listener.get());
     }
 
     /** The decision for a call that is not rejected. */
@@ -246,12 +244,12 @@ final class Gate {
     /** Makes a decision, fires the event of a rejection or takeover, and lets a shutdown wait for a call that runs. */
     Decision reported(Call call, long begin, Supplier<Decision> deciding) {
         running.requests().markCurrent(call.operation().name());
-        listener.onArrival(call);
+        listener().onArrival(call);
         Decision decision;
         try {
             decision = deciding.get();
         } catch (IdempotencyException rejection) {
-            listener.onRejection(call, rejection);
+            listener().onRejection(call, rejection);
             events.rejected(call, rejection, begin);
             throw rejection;
         }
