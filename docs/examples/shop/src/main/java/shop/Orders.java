@@ -58,7 +58,7 @@ public class Orders {
         String articles = String.join(", ", new TreeSet<>(basket.quantities().keySet()));
         int total = basket.quantities().values().stream().reduce(0, Integer::sum);
         long order = book(new Form(articles, BigDecimal.valueOf(total)));
-        entities.find(Booking.class, order).address = address;
+        entities.find(Booking.class, order).setAddress(address);
         return new Receipt(order, basket);
     }
 
