@@ -240,8 +240,9 @@ public @interface Idempotent {
      * and its transaction rolled back. Use it for a final rejection such as 402, so that a retry cannot succeed after
      * the client was told that the request had failed.
      *
-     * <p>This attribute applies if {@link #type()} takes the key from the request, or if a resource method returns a
-     * {@code Response}. The statuses 401, 403, 408, 409, 425 and 429 are not allowed, because they are not final.
+     * <p>This attribute applies to a header key, and to a key from the arguments of a resource method that returns a
+     * {@code Response}. It has no effect with {@link KeyType#TOKEN}, and deployment warns of that. The statuses 401,
+     * 403, 408, 409, 425 and 429 are not allowed, because they are not final.
      *
      * @return statuses from 400 to 499. The default is none
      */

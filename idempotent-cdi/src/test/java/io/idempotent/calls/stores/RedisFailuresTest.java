@@ -229,8 +229,8 @@ class RedisFailuresTest {
             try (LogBook startup = LogBook.open();
                     OnRedis on = OnRedis.start(Map.of(setting, value), OwnClient.class)) {
                 assertThat(startup.activity())
-                        .anyMatch(line -> line.endsWith(
-                                redis.port() + " through the application's RedissonClient bean" + overrides));
+                        .anyMatch(line -> line.endsWith(redis.port() + " through the application's RedissonClient bean"
+                                + overrides + " (key prefix 'idempotent:')"));
                 Receipt first = on.book(order);
                 assertThat(on.book(order)).isEqualTo(first);
                 assertThat(isEmpty()).isFalse();

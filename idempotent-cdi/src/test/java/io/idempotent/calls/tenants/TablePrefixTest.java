@@ -131,6 +131,9 @@ class TablePrefixTest {
                             .isEqualTo(prefix.equals("SHOP_") ? 2 : 1);
                 }
             }
+            assertThat(log.activity())
+                    .anyMatch(line -> line.endsWith("(key prefix 'idempotent:')"))
+                    .anyMatch(line -> line.endsWith("(key prefix 'idempotent:shop_:')"));
             assertThat(redis.keys("*"))
                     .anyMatch(key -> key.matches("idempotent:[\\w-]{32}"))
                     .anyMatch(key -> key.matches("idempotent:shop_:[\\w-]{32}"));

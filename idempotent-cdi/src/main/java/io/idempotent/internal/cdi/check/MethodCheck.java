@@ -330,7 +330,8 @@ public final class MethodCheck {
             check.rejectIf(
                     !definition.replayStatuses().isEmpty(),
                     Message.REPLAY_STATUSES_WITHOUT_RESPONSE,
-                    "'replayStatuses' is for HEADER and TOKEN; use 'replayOn'");
+                    "'replayStatuses' is for a header key, or for a resource method whose Response is replayed;"
+                            + " use 'replayOn'");
         }
     }
 
@@ -359,6 +360,13 @@ public final class MethodCheck {
                 definition.type() == KeyType.TOKEN && definition.whenSucceeded() == WhenSucceeded.RUN_AGAIN,
                 Message.TOKEN_WITH_RUN_AGAIN,
                 "a one-time token runs once; RUN_AGAIN would let it run twice, so remove 'whenSucceeded'");
+        check.warnIf(
+                definition.type() == KeyType.TOKEN
+                        && !definition.replayStatuses().isEmpty(),
+                Message.REPLAY_STATUSES_WITH_TOKEN,
+                "'replayStatuses' has no effect with a one-time token, because every 4xx leaves the token usable, so"
+                        + " that the user can correct the form; remove it. If a rejection must be final, set"
+                        + " type = HEADER" + Problem.HIDES_RECORDS);
         check.rejectIf(
                 definition
                         .keyHeader()

@@ -133,7 +133,7 @@ final class StartupReport {
                 .map(name -> databases.getOrDefault(name, "a database that is not available yet at " + name.name()));
         Optional<String> other = stores.volatileStore()
                 .map(store -> store instanceof CircuitBreaker redis
-                        ? redis.server() + describeRedisClient()
+                        ? redis.server() + describeRedisClient() + describeKeyPrefix()
                         : describeStore(store));
         Stream<String> all = settings.hasCustomStore()
                 ? Stream.concat(
@@ -141,6 +141,12 @@ final class StartupReport {
                         other.map(redis -> redis + " for VOLATILE operations only").stream())
                 : Stream.concat(ofDatasources, other.stream());
         ActivityLog.started(all.toList(), deployed());
+    }
+
+    /** Names the beginning of the Redis keys, because two services with the same prefix share their records. */
+    private String describeKeyPrefix() {
+        Settings.Redis redis = settings.redis();
+        return " (key prefix '" + redis.tablePrefix().appendTo(redis.keyPrefix()) + "')";
     }
 
     /** Names the application's own client if the library uses it, and the settings that therefore have no effect. */

@@ -423,7 +423,10 @@ public final class OutcomeRecorder {
                 "the method threw " + type + ", and its transaction committed. The call is recorded as failed, and a"
                         + " retry with its key does not run. To roll back, use @Transactional(rollbackOn = Exception.class)"
                         + " outside an EJB, or the builder's rollbackOn, or call"
-                        + " IdempotencyContext.markNotDone() before throwing. If the commit is intended, list the exception in"
+                        + " IdempotencyContext.markNotDone() before throwing. In a caller's transaction, that also rolls"
+                        + " back the caller's other work. So if the caller goes on after a failure, as a Jakarta Batch"
+                        + " step that skips items does, also give the method REQUIRES_NEW."
+                        + " If the commit is intended, list the exception in"
                         + " replayOn or dontRollbackOn";
         attempt.warnings().each(Message.COMMITTED_AFTER_EXCEPTION, text);
     }

@@ -107,7 +107,7 @@ final class Scripts {
      * prefix, so that access rules for the key prefix still match. Without a table prefix, the keys do not change.
      */
     Scripts with(TablePrefix tables) {
-        return tables.isEmpty() ? this : new Scripts(prefix + tables.text() + ":", identity, scripts);
+        return new Scripts(tables.appendTo(prefix), identity, scripts);
     }
 
     static void requirePrefix(String prefix) {

@@ -51,4 +51,9 @@ public record TablePrefix(String text) {
     public boolean isEmpty() {
         return text.isEmpty();
     }
+
+    /** Returns the beginning of the application's Redis keys: the key prefix, and then this prefix if there is one. */
+    public String appendTo(String redisKeyPrefix) {
+        return isEmpty() ? redisKeyPrefix : redisKeyPrefix + text + ":";
+    }
 }

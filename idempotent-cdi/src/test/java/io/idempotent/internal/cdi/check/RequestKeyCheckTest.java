@@ -85,7 +85,11 @@ class RequestKeyCheckTest {
     @Test
     void statusesOfArguments_areRejected() {
         assertThat(problems(Arguments.class, true))
-                .containsExactly(problem(131, "Arguments", "'replayStatuses' is for HEADER and TOKEN; use 'replayOn'"));
+                .containsExactly(problem(
+                        131,
+                        "Arguments",
+                        "'replayStatuses' is for a header key, or for a resource method whose Response is replayed;"
+                                + " use 'replayOn'"));
     }
 
     private static List<String> problems(Class<?> bean, boolean hasHttpModule) {

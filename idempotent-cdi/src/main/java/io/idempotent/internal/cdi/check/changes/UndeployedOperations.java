@@ -68,7 +68,10 @@ public final class UndeployedOperations {
                 "operation '" + name + "'",
                 "recent records belong to this operation, but no deployed method has its name. If the method was renamed, moved or"
                         + " given another name, retries of those calls run again; put name = \"" + name
-                        + "\" into its @Idempotent. If it was removed, is programmatic now or belongs to another application, add "
+                        + "\" into its @Idempotent. If it belongs to another application, the two share these tables,"
+                        + " and operations with equal names share their keys; give each application its own"
+                        + " idempotent.sql.table-prefix, as docs/operations/runbooks.md#changing-the-prefix describes."
+                        + " If it was removed or is programmatic now, or if the sharing is intended, add "
                         + name
                         + ":216 to idempotent.suppress-checks, or *:216 for all operations");
     }
