@@ -29,7 +29,7 @@ public class Charges {
             payload = "#{cents}",
             recovery = Recovery.RECONCILE,
             childKeys = "card",
-            retention = "P3650D")
+            retention = "3650d")
     public Charge charge(String order, int round, long cents, String card) {
         Charge charge = provider.charge(context.childKey("card"), order, round, cents, card);
         bookkeeper.book(charge);

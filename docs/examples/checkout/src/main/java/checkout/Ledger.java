@@ -31,7 +31,7 @@ public class Ledger {
             key = "#{charge.id}",
             payload = {"#{charge.order}", "#{charge.cents}"},
             whenInProgress = WhenInProgress.WAIT,
-            retention = "P3650D")
+            retention = "3650d")
     public void addPayment(Charge charge) {
         entities.persist(new LedgerEntry(LedgerEntry.Kind.PAYMENT, charge, charge.cents()));
     }
@@ -42,7 +42,7 @@ public class Ledger {
             key = "#{charge.id}",
             payload = "#{charge.order}",
             whenInProgress = WhenInProgress.WAIT,
-            retention = "P3650D")
+            retention = "3650d")
     public void addDecline(Charge charge) {
         entities.persist(new LedgerEntry(LedgerEntry.Kind.DECLINE, charge, 0));
     }
@@ -54,7 +54,7 @@ public class Ledger {
             key = "#{charge.id}",
             payload = "#{charge.order}",
             whenInProgress = WhenInProgress.WAIT,
-            retention = "P3650D")
+            retention = "3650d")
     public void addPending(Charge charge) {
         entities.persist(new LedgerEntry(LedgerEntry.Kind.PENDING, charge, 0));
     }
@@ -65,7 +65,7 @@ public class Ledger {
             key = {"#{refund.charge}", "#{refund.number}"},
             payload = "#{refund.cents}",
             whenInProgress = WhenInProgress.WAIT,
-            retention = "P3650D")
+            retention = "3650d")
     public void addRefund(Refund refund) {
         entities.persist(new LedgerEntry(refund));
     }

@@ -16,7 +16,7 @@ public class Orders {
     EntityManager entities;
 
     @Transactional
-    @Idempotent(name = "place-order", key = "#{order}", payload = "#{cents}", retention = "P3650D")
+    @Idempotent(name = "place-order", key = "#{order}", payload = "#{cents}", retention = "3650d")
     public void place(String order, long cents) {
         entities.persist(new PurchaseOrder(order, cents));
     }

@@ -29,7 +29,7 @@ public class Refunds {
             payload = "#{cents}",
             recovery = Recovery.RECONCILE,
             childKeys = "refund",
-            retention = "P3650D")
+            retention = "3650d")
     public Refund refund(String charge, String number, long cents) {
         Refund refund = provider.refund(context.childKey("refund"), charge, number, cents);
         bookkeeper.book(refund);

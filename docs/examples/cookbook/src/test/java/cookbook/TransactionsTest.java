@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package cookbook;
 
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -16,10 +17,12 @@ import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import jakarta.transaction.UserTransaction;
 
+import io.idempotent.IdempotencyContext;
 import io.idempotent.IdempotencyException;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
 import io.idempotent.OperationInProgressException;
+import io.idempotent.Recovery;
 import io.idempotent.Refusal;
 import io.idempotent.TransactionLostException;
 import io.idempotent.junit.IdempotentTest;
@@ -71,6 +74,17 @@ class TransactionsTest {
 
         @Inject
         CarelessFees fees;
+
+        @Inject
+        Mailer mailer;
+
+        @Inject
+        IdempotencyContext context;
+
+        @Idempotent(name = "without-not-supported", key = "#{order}", recovery = Recovery.RETRY)
+        public void confirm(String order) throws IOException {
+            mailer.send(context.childKey("email"), order);
+        }
 
         @Transactional
         @Idempotent(name = "without-rollback-on", key = "#{order}")
@@ -207,6 +221,26 @@ class TransactionsTest {
     @Test
     void claimedKey_commitsOnce() throws Exception {
         Deliveries.assertOnce(() -> orders.importOrder("SO-1"), () -> ledger.rows("SO-1"));
+    }
+
+    @Test
+    void success_withNotSupported_survivesTheCallersRollback() throws Exception {
+        caller.begin();
+        confirmations.confirm("SO-1");
+        caller.rollback();
+
+        confirmations.confirm("SO-1");
+        assertEquals(1, mailer.keys().size());
+    }
+
+    @Test
+    void success_withoutNotSupported_isForgottenAtTheCallersRollback() throws Exception {
+        caller.begin();
+        careless.confirm("SO-1");
+        caller.rollback();
+
+        careless.confirm("SO-1");
+        assertEquals(2, mailer.keys().size());
     }
 
     @Test

@@ -6,6 +6,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.ForbiddenException;
+import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -20,6 +21,9 @@ import io.idempotent.KeyType;
 @Produces("text/plain")
 public class AuditResource {
     @Inject
+    OrderService orders;
+
+    @Inject
     Coupons coupons;
 
     @POST
@@ -27,6 +31,19 @@ public class AuditResource {
     @OldAudit.Binding
     public void before(@QueryParam("order") String order, @QueryParam("forbidden") boolean forbidden) {
         issue(order, forbidden);
+    }
+
+    @POST
+    @Path("in-service")
+    @OldAudit.Binding
+    public void inService(
+            @QueryParam("order") String order,
+            @QueryParam("forbidden") boolean forbidden,
+            @HeaderParam("Idempotency-Key") String key) {
+        if (forbidden) {
+            throw new ForbiddenException();
+        }
+        orders.issueCoupon(key, order);
     }
 
     @POST

@@ -6,6 +6,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.ForbiddenException;
+import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -21,6 +22,9 @@ import io.idempotent.Recovery;
 @RequestScoped
 @Produces("text/plain")
 public class BonusResource {
+    @Inject
+    OrderService orders;
+
     @Inject
     Journal journal;
 
@@ -39,6 +43,28 @@ public class BonusResource {
         } catch (IllegalArgumentException rejected) {
             // The order is valid without a bonus.
         }
+    }
+
+    @POST
+    @Path("in-service")
+    public void inService(
+            @QueryParam("order") String order,
+            @QueryParam("points") int points,
+            @HeaderParam("Idempotency-Key") String key) {
+        orders.place(key, order);
+        try {
+            bonus.add(order, points);
+        } catch (IllegalArgumentException rejected) {
+            // The order is valid without a bonus.
+        }
+    }
+
+    @POST
+    @Path("in-service-requires-new")
+    public void inServiceWithRequiresNew(
+            @QueryParam("order") String order, @HeaderParam("Idempotency-Key") String key) {
+        orders.place(key, order);
+        bonus.addInNewTransaction(order, 1);
     }
 
     @POST

@@ -5,6 +5,7 @@ package migration;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -19,6 +20,9 @@ import io.idempotent.KeyType;
 @Produces("text/plain")
 public class CatalogResource {
     @Inject
+    OrderService orders;
+
+    @Inject
     Journal journal;
 
     @Inject
@@ -28,6 +32,12 @@ public class CatalogResource {
     @Path("before")
     public void before(@QueryParam("order") String order) {
         journal.add(order, "placed for " + catalog.price());
+    }
+
+    @POST
+    @Path("in-service")
+    public void inService(@QueryParam("order") String order, @HeaderParam("Idempotency-Key") String key) {
+        orders.addEntry(key, order, "placed for " + catalog.price());
     }
 
     @POST

@@ -10,12 +10,12 @@ import jakarta.persistence.Version;
 @Entity
 public class Coupon {
     @Id
-    String orderNo;
+    public String orderNo;
 
     @Version
-    int version;
+    public int version;
 
-    int uses;
+    public int uses;
 
     protected Coupon() {}
 

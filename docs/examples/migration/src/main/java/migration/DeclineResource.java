@@ -5,6 +5,7 @@ package migration;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -22,12 +23,22 @@ import io.idempotent.Recovery;
 @Produces("text/plain")
 public class DeclineResource {
     @Inject
+    OrderService orders;
+
+    @Inject
     Journal journal;
 
     @POST
     @Path("before")
     public Response before(@QueryParam("order") String order) {
         journal.add(order, "declined");
+        return Response.serverError().build();
+    }
+
+    @POST
+    @Path("in-service")
+    public Response inService(@QueryParam("order") String order, @HeaderParam("Idempotency-Key") String key) {
+        orders.addEntry(key, order, "declined");
         return Response.serverError().build();
     }
 

@@ -11,10 +11,10 @@ import jakarta.persistence.Id;
 @Entity
 public class Entry {
     @Id
-    String id = UUID.randomUUID().toString();
+    public String id = UUID.randomUUID().toString();
 
-    String orderNo;
-    String text;
+    public String orderNo;
+    public String text;
 
     protected Entry() {}
 

@@ -8,6 +8,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -23,6 +24,9 @@ import io.idempotent.Recovery;
 @RequestScoped
 @Produces("text/plain")
 public class EventResource {
+    @Inject
+    OrderService orders;
+
     @Inject
     Journal journal;
 
@@ -45,6 +49,15 @@ public class EventResource {
     @Path("before")
     public void before(@QueryParam("order") String order, @QueryParam("via") Via via) {
         journal.add(order, "placed");
+        startBilling(order, via);
+        billing.letRunFirst(order, 50);
+    }
+
+    @POST
+    @Path("in-service")
+    public void inService(
+            @QueryParam("order") String order, @QueryParam("via") Via via, @HeaderParam("Idempotency-Key") String key) {
+        orders.place(key, order);
         startBilling(order, via);
         billing.letRunFirst(order, 50);
     }

@@ -9,12 +9,14 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.PersistenceException;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.ClientErrorException;
+import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 
+import io.idempotent.IdempotencyException;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 
@@ -23,6 +25,9 @@ import io.idempotent.KeyType;
 @RequestScoped
 @Produces("text/plain")
 public class FlushResource {
+    @Inject
+    OrderService orders;
+
     @Inject
     Coupons coupons;
 
@@ -34,6 +39,18 @@ public class FlushResource {
     public void before(@QueryParam("order") String order) {
         try {
             coupons.issue(order);
+        } catch (Exception conflict) {
+            throw new ClientErrorException(409, conflict);
+        }
+    }
+
+    @POST
+    @Path("in-service")
+    public void inService(@QueryParam("order") String order, @HeaderParam("Idempotency-Key") String key) {
+        try {
+            orders.issueCoupon(key, order);
+        } catch (IdempotencyException rejection) {
+            throw rejection;
         } catch (Exception conflict) {
             throw new ClientErrorException(409, conflict);
         }
@@ -78,6 +95,12 @@ public class FlushResource {
     @Path("version-before")
     public int versionBefore(@QueryParam("order") String order) {
         return coupons.use(order).version;
+    }
+
+    @POST
+    @Path("version-in-service")
+    public int versionInService(@QueryParam("order") String order, @HeaderParam("Idempotency-Key") String key) {
+        return orders.useCoupon(key, order).version;
     }
 
     @POST

@@ -7,6 +7,7 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
+import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -21,6 +22,9 @@ import io.idempotent.KeyType;
 @Produces("text/plain")
 public class MaskResource {
     @Inject
+    OrderService orders;
+
+    @Inject
     Journal journal;
 
     @PersistenceContext
@@ -30,6 +34,14 @@ public class MaskResource {
     @Path("before")
     public String before(@QueryParam("order") String order) {
         Entry entry = journal.add(order, "placed");
+        entry.text = "***";
+        return entry.text;
+    }
+
+    @POST
+    @Path("in-service")
+    public String inService(@QueryParam("order") String order, @HeaderParam("Idempotency-Key") String key) {
+        Entry entry = orders.place(key, order);
         entry.text = "***";
         return entry.text;
     }

@@ -6,6 +6,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.ForbiddenException;
+import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
@@ -21,6 +22,9 @@ public class PayoutResource {
     private static final long LIMIT = 1000;
 
     @Inject
+    OrderService orders;
+
+    @Inject
     Journal journal;
 
     @Inject
@@ -34,6 +38,19 @@ public class PayoutResource {
             throw new ForbiddenException();
         }
         journal.add(order, "paid");
+    }
+
+    @POST
+    @Path("in-service")
+    public void inService(
+            @QueryParam("order") String order,
+            @QueryParam("amount") long amount,
+            @HeaderParam("Idempotency-Key") String key) {
+        if (amount > LIMIT) {
+            orders.addEntry(key, order, "held");
+            throw new ForbiddenException();
+        }
+        orders.addEntry(key, order, "paid");
     }
 
     @POST

@@ -28,7 +28,7 @@ import static org.awaitility.Awaitility.await;
 class MigrationIT {
     private static Server server;
 
-    private final String order = UUID.randomUUID().toString();
+    private String order = UUID.randomUUID().toString();
     private String key = UUID.randomUUID().toString();
 
     @Parameter
@@ -84,6 +84,54 @@ class MigrationIT {
         awaitEntries(entries);
     }
 
+    /** A retry repeats what the resource itself does, but not the service's write. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            events/in-service?via=EVENT     | 204 | charged, placed | charged, charged, placed
+            events/in-service?via=EXECUTOR  | 204 | charged, placed | charged, charged, placed
+            events/in-service?via=EJB       | 204 | charged, placed | charged, charged, placed
+            bonus/in-service?points=-1      | 204 | placed          | placed
+            bonus/in-service-requires-new   | 204 | bonus, placed   | bonus, bonus, placed
+            mask/in-service                 | 200 | placed          | placed
+            audit/in-service                | 204 | succeeded       | succeeded, succeeded
+            audit/in-service?forbidden=true | 403 | failed          | failed, failed
+            catalog/in-service              | 204 | placed for 5    | placed for 5
+            decline/in-service              | 500 | declined        | declined
+            payouts/in-service?amount=5000  | 403 | held            | held
+            """)
+    void keyInTheService_leavesTheFirstRequestAsItWas(String path, int status, String entries, String afterRetry) {
+        assertThat(post(path).statusCode()).isEqualTo(status);
+        awaitEntries(entries);
+
+        if (hasKey) {
+            assertThat(post(path).statusCode()).isEqualTo(status);
+            awaitEntries(afterRetry);
+        }
+    }
+
+    @Test
+    void keyInTheService_returnsTheFirstResult_withoutMarkingIt() {
+        String id = post("orders").body();
+        HttpResponse<String> retry = post("orders");
+
+        assertThat(retry.body().equals(id)).isEqualTo(hasKey);
+        assertThat(retry.headers().firstValue("Idempotent-Replayed")).isEmpty();
+        awaitEntries(hasKey ? "placed" : "placed, placed");
+    }
+
+    @Test
+    void keyInTheService_belongsToOneCallerAndPayload() {
+        assertThat(List.of(statusAs("ann", "orders"), statusAs("bob", "orders")))
+                .containsOnly(200);
+        awaitEntries("placed, placed");
+        assertThat(server.send(request("orders")).statusCode())
+                .as("an anonymous caller")
+                .isEqualTo(hasKey ? 401 : 200);
+
+        order = UUID.randomUUID().toString();
+        assertThat(statusAs("ann", "orders")).isEqualTo(hasKey ? 422 : 200);
+    }
+
     @Test
     void caughtException_losesTheOrder_andOnlyACallerWithAKeyIsTold() {
         assertThat(post("bonus/harmed?points=-1").statusCode()).isEqualTo(hasKey ? 503 : 204);
@@ -97,7 +145,7 @@ class MigrationIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"before, true", "harmed, false", "cured, true", "returning, true"})
+    @CsvSource({"before, true", "harmed, false", "cured, true", "returning, true", "in-service, true"})
     void constraintViolation_isCaughtOnlyAfterAFlush(String variant, boolean isCaught) {
         assertThat(post("flush/" + variant).statusCode()).isEqualTo(204);
         key = UUID.randomUUID().toString();
@@ -106,7 +154,7 @@ class MigrationIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"before, 1", "harmed, 0", "cured, 1"})
+    @CsvSource({"before, 1", "harmed, 0", "cured, 1", "in-service, 1"})
     void version_risesOnlyAtAFlush(String variant, int rise) {
         post("flush/before");
         int version = Integer.parseInt(post("flush/version-before").body());
@@ -115,7 +163,7 @@ class MigrationIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"before, failed", "harmed, succeeded", "cured, failed", "not-migrated, failed"})
+    @CsvSource({"before, failed", "harmed, succeeded", "cured, failed", "not-migrated, failed", "in-service, failed"})
     void constraintViolation_leavesThisAudit(String variant, String entries) {
         post("flush/before");
 
@@ -163,7 +211,9 @@ class MigrationIT {
         awaitEntries(hasKey ? "paid, paid" : "paid, paid, paid");
 
         assertThat(statusAs("stranger", path)).isEqualTo(401);
-        assertThat(post(path).statusCode()).as("an anonymous caller").isEqualTo(hasKey ? 401 : 204);
+        assertThat(server.send(request(path)).statusCode())
+                .as("an anonymous caller")
+                .isEqualTo(hasKey ? 401 : 204);
     }
 
     private int statusAs(String user, String path) {
@@ -172,7 +222,7 @@ class MigrationIT {
     }
 
     private HttpResponse<String> post(String path) {
-        return server.send(request(path));
+        return server.send(request(path).header("X-Api-Key", "secret-of-ann"));
     }
 
     private HttpRequest.Builder request(String path) {

@@ -16,7 +16,7 @@ public class TransferDesk {
     Ledger ledger;
 
     @Transactional(value = TxType.REQUIRES_NEW, rollbackOn = Exception.class)
-    @Idempotent(name = "book-transfer", key = "#{transfer.number}", payload = "#{transfer.amount}", retention = "P30D")
+    @Idempotent(name = "book-transfer", key = "#{transfer.number}", payload = "#{transfer.amount}", retention = "30d")
     public void book(Transfer transfer) {
         ledger.add(transfer.number(), transfer.amount());
     }

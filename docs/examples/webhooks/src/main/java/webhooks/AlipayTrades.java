@@ -21,7 +21,7 @@ public class AlipayTrades {
             name = "alipay-trade",
             key = "#{trade}",
             payload = {"#{order}", "#{amount}"},
-            retention = "P3650D")
+            retention = "3650d")
     public void book(String trade, String order, BigDecimal amount) {
         ledger.add(order, amount);
     }

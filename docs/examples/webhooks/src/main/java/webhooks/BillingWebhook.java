@@ -44,7 +44,7 @@ public class BillingWebhook {
     @Signed
     @Consumes("application/json")
     @Transactional
-    @Idempotent(name = "billing-event", key = "#{id}", anonymous = AnonymousAccess.ALLOW, retention = "P35D")
+    @Idempotent(name = "billing-event", key = "#{id}", anonymous = AnonymousAccess.ALLOW, retention = "35d")
     public Response receive(@HeaderParam("webhook-id") String id, JsonObject event) {
         // Each type of event has other data, so only this type is read as an invoice.
         if (event.getString("type").equals("invoice.paid")) {

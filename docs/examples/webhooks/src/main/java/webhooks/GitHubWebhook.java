@@ -42,7 +42,7 @@ public class GitHubWebhook {
             name = "github-delivery",
             key = {"#{hookId}", "#{deliveryId}"},
             anonymous = AnonymousAccess.ALLOW,
-            retention = "P35D")
+            retention = "35d")
     public Response receive(
             @HeaderParam("X-GitHub-Hook-ID") String hookId,
             @HeaderParam("X-GitHub-Delivery") String deliveryId,

@@ -17,7 +17,7 @@ public class InvoicePayments {
     Ledger ledger;
 
     @Transactional
-    @Idempotent(name = "invoice-payment", key = "#{invoice}", payload = "#{amount}", retention = "P3650D")
+    @Idempotent(name = "invoice-payment", key = "#{invoice}", payload = "#{amount}", retention = "3650d")
     public void book(String invoice, BigDecimal amount) {
         ledger.add(invoice, amount);
     }

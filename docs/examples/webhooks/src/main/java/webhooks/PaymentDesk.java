@@ -19,7 +19,7 @@ public class PaymentDesk {
             name = "book-payment",
             key = {"#{provider}", "#{payment.id}"},
             payload = {"#{payment.orderNo}", "#{payment.amount}"},
-            retention = "P3650D")
+            retention = "3650d")
     public void book(String provider, Payment payment) {
         ledger.add(payment.orderNo(), payment.amount());
     }

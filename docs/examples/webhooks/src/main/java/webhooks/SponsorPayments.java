@@ -20,7 +20,7 @@ public class SponsorPayments {
     @Idempotent(
             name = "github-payment",
             key = {"#{deliveryId}", "#{sponsorship}"},
-            retention = "P35D")
+            retention = "35d")
     public void book(String deliveryId, String sponsorship, int cents) {
         ledger.add(sponsorship, BigDecimal.valueOf(cents, 2));
     }

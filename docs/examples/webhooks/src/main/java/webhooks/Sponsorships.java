@@ -19,7 +19,7 @@ public class Sponsorships {
     SponsorPayments payments;
 
     @Transactional
-    @Idempotent(name = "github-work", key = "#{deliveryId}", retention = "P35D")
+    @Idempotent(name = "github-work", key = "#{deliveryId}", retention = "35d")
     public void process(String deliveryId, String json) {
         JsonObject event = Json.createReader(new StringReader(json)).readObject();
         if (event.containsKey("sponsorship") && event.getString("action").equals("created")) {

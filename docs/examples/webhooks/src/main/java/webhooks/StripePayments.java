@@ -21,7 +21,7 @@ public class StripePayments {
             name = "stripe-payment",
             key = "#{intent}",
             payload = {"#{minorUnits}", "#{currency}"},
-            retention = "P3650D")
+            retention = "3650d")
     public void book(String intent, long minorUnits, String currency) {
         ledger.add(intent + "-" + currency, BigDecimal.valueOf(minorUnits));
     }

@@ -16,7 +16,7 @@ public class Coupons {
     Ledger ledger;
 
     @Transactional
-    @Idempotent(name = "redeem-coupon", key = "#{code}", whenSucceeded = WhenSucceeded.REJECT, retention = "P3650D")
+    @Idempotent(name = "redeem-coupon", key = "#{code}", whenSucceeded = WhenSucceeded.REJECT, retention = "3650d")
     public void redeem(String code) {
         ledger.add(code);
     }

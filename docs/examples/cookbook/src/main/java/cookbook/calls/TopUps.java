@@ -26,7 +26,7 @@ public class TopUps {
             name = "top-up",
             key = "#{topUp.paymentId}",
             payload = {"#{topUp.account}", "#{topUp.cents}"},
-            retention = "P3650D")
+            retention = "3650d")
     public Receipt credit(TopUp topUp) {
         ledger.add(topUp.account());
         return new Receipt(UUID.randomUUID(), topUp.cents());

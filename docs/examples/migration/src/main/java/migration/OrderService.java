@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package migration;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+
+import io.idempotent.Idempotent;
+import io.idempotent.KeyType;
+import io.idempotent.WhenInProgress;
+
+/** These methods had the transaction before the migration. Each has only gained the key and its annotation. */
+@ApplicationScoped
+public class OrderService {
+    @Inject
+    Journal journal;
+
+    @Inject
+    Coupons coupons;
+
+    @Transactional
+    @Idempotent(
+            name = "place-order",
+            type = KeyType.OPTIONAL_PARAM,
+            key = "#{key}",
+            payload = "#{order}",
+            includePrincipal = true,
+            whenInProgress = WhenInProgress.WAIT)
+    public Entry place(String key, String order) {
+        return journal.add(order, "placed");
+    }
+
+    @Transactional
+    @Idempotent(
+            name = "add-entry",
+            type = KeyType.OPTIONAL_PARAM,
+            key = "#{key}",
+            payload = {"#{order}", "#{text}"},
+            includePrincipal = true,
+            whenInProgress = WhenInProgress.WAIT)
+    public void addEntry(String key, String order, String text) {
+        journal.add(order, text);
+    }
+
+    @Transactional
+    @Idempotent(
+            name = "issue-coupon",
+            type = KeyType.OPTIONAL_PARAM,
+            key = "#{key}",
+            payload = "#{order}",
+            includePrincipal = true,
+            whenInProgress = WhenInProgress.WAIT)
+    public void issueCoupon(String key, String order) {
+        coupons.issue(order);
+    }
+
+    @Transactional
+    @Idempotent(
+            name = "use-coupon",
+            type = KeyType.OPTIONAL_PARAM,
+            key = "#{key}",
+            payload = "#{order}",
+            includePrincipal = true,
+            whenInProgress = WhenInProgress.WAIT)
+    public Coupon useCoupon(String key, String order) {
+        return coupons.use(order);
+    }
+}

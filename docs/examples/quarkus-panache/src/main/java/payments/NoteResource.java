@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package payments;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import jakarta.ws.rs.ClientErrorException;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+
+import io.idempotent.Idempotent;
+import io.idempotent.KeyType;
+
+/** Rejects an edit that is based on an outdated version of its note. */
+@Path("notes")
+@ApplicationScoped
+public class NoteResource {
+    public record Edit(long id, int version, String text) {}
+
+    @PUT
+    @Consumes("application/json")
+    @Transactional
+    @Idempotent(name = "edit-note", type = KeyType.OPTIONAL_HEADER)
+    public void edit(Edit edit) {
+        Note note = Note.findById(edit.id());
+        if (note.version != edit.version()) {
+            throw new ClientErrorException(409);
+        }
+        note.text = edit.text();
+    }
+}
