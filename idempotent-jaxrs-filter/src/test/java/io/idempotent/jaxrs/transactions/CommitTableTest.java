@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Reads the guide's table "Do my writes commit?", and sends a request for each status in each of its cells. */
+/** Reads the table "Which responses are stored", and sends a request for each status in each of its cells. */
 @Tag("slow")
 public class CommitTableTest {
     private static final Pattern ENDING = Pattern.compile("\\d{3}|throws");
@@ -69,7 +69,7 @@ public class CommitTableTest {
     @EnumSource(KeyType.class)
     void cellsAreTrue_andTheFirstRollbackIsLogged(KeyType type) throws Exception {
         List<List<String>> table =
-                Files.readAllLines(Paths.get(System.getProperty("basedir", "."), "../docs/start/failures.md")).stream()
+                Files.readAllLines(Paths.get(System.getProperty("basedir", "."), "../docs/reference/http.md")).stream()
                         .dropWhile(line -> !line.startsWith("| the method |"))
                         .takeWhile(line -> line.startsWith("|"))
                         .map(line -> List.of(line.split(" *\\| *")))
