@@ -74,7 +74,7 @@ public class Discovery implements Extension {
                 HttpBridge.class,
                 RequestState.class,
                 IdempotentForm.class,
-                AfterCommitProducer.class,
+                Producers.OfAfterCommitTasks.class,
                 ContainerTransactions.class);
     }
 

@@ -19,6 +19,7 @@ import jakarta.enterprise.inject.spi.BeanContainer;
 import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
 
+import io.idempotent.AfterCommitTasks;
 import io.idempotent.DocumentNumbers;
 import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyContext;
@@ -45,6 +46,7 @@ import io.idempotent.internal.support.platform.GlassFish;
 import io.idempotent.internal.support.platform.Helidon;
 import io.idempotent.internal.support.platform.Quarkus;
 import io.idempotent.internal.support.settings.ServerLookup;
+import io.idempotent.internal.tx.ServerTransactions;
 import io.idempotent.spi.Monitoring;
 import io.idempotent.spi.RunningRequests;
 
@@ -262,11 +264,18 @@ public class IdempotencyRuntime {
         library.stop();
     }
 
+    /** Prefers the instance from the library's start, because the thread of the first task may have no JNDI names. */
+    AfterCommitTasks findAfterCommitTasks() {
+        return library.ifStarted()
+                .map(started -> started.boundaries().afterCommitTasks())
+                .orElseGet(() -> ServerTransactions.afterCommitTasks(lookup()));
+    }
+
     RunningRequests createRunningRequests() {
         return new ShutdownRequests(this::shutdown, () -> rejectsRequests);
     }
 
-    // The following methods create the beans of Producers. The first use of such a bean starts the library, if it has
+    // The following methods create more beans of Producers. The first use of such a bean starts the library, if it has
     // not started before.
 
     IdempotencyContext createContext() {

@@ -6,6 +6,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Produces;
 
+import io.idempotent.AfterCommitTasks;
 import io.idempotent.DocumentNumbers;
 import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyContext;
@@ -30,6 +31,16 @@ public final class Producers {
         @ApplicationScoped
         IdempotencyContext context(IdempotencyRuntime runtime) {
             return runtime.createContext();
+        }
+    }
+
+    /** Produces the {@link AfterCommitTasks} bean, which also works in an application that has no store. */
+    @Dependent
+    public static class OfAfterCommitTasks {
+        @Produces
+        @ApplicationScoped
+        AfterCommitTasks afterCommitTasks(IdempotencyRuntime runtime) {
+            return runtime.findAfterCommitTasks();
         }
     }
 

@@ -20,7 +20,7 @@ public final class Beans {
             HttpBridge.class,
             RequestState.class,
             ContainerTransactions.class,
-            AfterCommitProducer.class,
+            Producers.OfAfterCommitTasks.class,
             OutsideInterceptor.class,
             InsideInterceptor.class,
             MethodInterceptor.class

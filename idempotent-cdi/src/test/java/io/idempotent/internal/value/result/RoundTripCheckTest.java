@@ -257,7 +257,8 @@ class RoundTripCheckTest {
     void message_namesTheDifferingField() {
         assertThatExceptionOfType(UnusableValueException.class)
                 .isThrownBy(() -> new RoundTripCheck(JSON, Account.class).write(new Account().pin("TOPSECRET")))
-                .withMessage("'pin' of " + Account.class.getName() + " would come back as null, because an annotation" + " such as @JsonbTransient or @XmlTransient hides it");
+                .withMessage("'pin' of " + Account.class.getName() + " would come back as null, because an annotation"
+                        + " such as @JsonbTransient or @XmlTransient hides it");
         assertThatExceptionOfType(UnusableValueException.class)
                 .isThrownBy(() -> new RoundTripCheck(JSON, HalfOfTheSetters.class).write(new Refund()))
                 .withMessage("it is a " + Refund.class.getName() + ", and would come back as a "

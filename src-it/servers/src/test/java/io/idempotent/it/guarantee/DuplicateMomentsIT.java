@@ -2,11 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.guarantee;
 
-import java.time.Duration;
-import io.idempotent.testing.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +18,6 @@ import io.idempotent.it.guarantee.DuplicateMoments.Change;
 import io.idempotent.it.guarantee.DuplicateMoments.Component;
 import io.idempotent.it.guarantee.DuplicateMoments.Result;
 import io.idempotent.it.replay.ExactReplayIT;
-import io.idempotent.it.server.BuildOutputs;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.GlassFishServer;
 import io.idempotent.it.server.H2Server;
@@ -32,14 +30,10 @@ import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.DefaultsLevel;
+import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Soak;
-import io.idempotent.testing.archive.TestArchives;
-import org.jboss.shrinkwrap.api.Filters;
-import org.jboss.shrinkwrap.api.ShrinkWrap;
-import org.jboss.shrinkwrap.api.asset.StringAsset;
-import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -85,8 +79,12 @@ class DuplicateMomentsIT {
     @Test
     @Tag("slow")
     void fullPoolBehindABean_onPayara() throws SQLException {
-        try (ServerProcess server = new PayaraMicroServer("Payara Micro 6 moments bean", "payara-micro", Jdk.from(17))) {
-            Installation all = install(server, Pool.of(POSTGRESQL, false, false), 1,
+        try (ServerProcess server =
+                new PayaraMicroServer("Payara Micro 6 moments bean", "payara-micro", Jdk.from(17))) {
+            Installation all = install(
+                    server,
+                    Pool.of(POSTGRESQL, false, false),
+                    1,
                     war -> war.withScenarios("tasks/ejb/PoolBean.*").with(Map.of("idempotent.datasource", "default")));
             assertNoBreach(server, Map.of(), List.of(new Installation(all.deployment(), all.url(), List.of())));
         }

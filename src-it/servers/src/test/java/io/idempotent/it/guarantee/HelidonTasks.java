@@ -2,20 +2,22 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.guarantee;
 
-import java.nio.file.Path;
-import org.jboss.shrinkwrap.api.Filters;
-import java.util.ArrayList;
-import io.idempotent.it.server.BuildOutputs;
 import java.io.File;
 import java.io.IOException;
-import org.jboss.shrinkwrap.api.spec.JavaArchive;
-import io.idempotent.testing.Jdk;
-import java.util.List;
-import io.idempotent.testing.Release;
-import org.jboss.shrinkwrap.api.ShrinkWrap;
 import java.nio.charset.StandardCharsets;
-import org.jboss.shrinkwrap.api.asset.StringAsset;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.idempotent.it.server.BuildOutputs;
+import io.idempotent.testing.Jdk;
+import io.idempotent.testing.Release;
 import io.idempotent.testing.archive.TestArchives;
+import org.jboss.shrinkwrap.api.Filters;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.JavaArchive;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Adds JPA and the application of {@link DuplicateMoments} to the Helidon program, as the manual says. */
@@ -51,9 +53,19 @@ final class HelidonTasks {
     private static Path compileSnippet() throws IOException {
         Path classes = BuildOutputs.newDirectory("compiled");
         Path source = Release.project().resolve("docs/snippets/HelidonJpaPool.java");
-        String classPath = BuildOutputs.program(JPA_LIBRARIES) + "/*" + File.pathSeparator + BuildOutputs.program("helidon/target/libraries") + "/*";
+        String classPath = BuildOutputs.program(JPA_LIBRARIES) + "/*" + File.pathSeparator
+                + BuildOutputs.program("helidon/target/libraries") + "/*";
         String compiler = Jdk.from(21).orElseThrow().program("javac");
-        Process javac = new ProcessBuilder(compiler, "--release", "21", "-proc:none", "-cp", classPath, "-d", classes.toString(), source.toString())
+        Process javac = new ProcessBuilder(
+                        compiler,
+                        "--release",
+                        "21",
+                        "-proc:none",
+                        "-cp",
+                        classPath,
+                        "-d",
+                        classes.toString(),
+                        source.toString())
                 .redirectErrorStream(true)
                 .start();
         String messages = new String(javac.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -2,11 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios.tasks.ejb;
 
-import jakarta.enterprise.inject.Produces;
-import jakarta.enterprise.context.ApplicationScoped;
-import javax.sql.DataSource;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
+import javax.sql.DataSource;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 
 /** Offers the datasource as a bean, whose client proxy hides the server's pool from the library. */
 @ApplicationScoped
