@@ -107,6 +107,10 @@ final class Replay implements ResponseHooks {
         made.setStatus(response.getStatus());
         if (!keepsEntity) {
             made.setEntity(response.getEntity(), resource.annotations(), response.getMediaType());
+            if (response.getMediaType() == null) {
+                // Jersey leaves the header without a value, which Helidon cannot send.
+                made.getHeaders().remove(HttpHeaders.CONTENT_TYPE);
+            }
         }
         made.getHeaders().putAll(response.getHeaders());
     }
