@@ -4,9 +4,14 @@ package shop;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/** An H2 server in the process of the tests, so that they can lock its rows and count its statements. */
+import org.h2.tools.TriggerAdapter;
+
+/** An H2 server in the process of the tests, so that they can lock its rows and count its writes. */
 final class DatabaseServer implements AutoCloseable {
     private static final String DATABASE = "mem:shop;LOCK_TIMEOUT=60000";
 
@@ -15,8 +20,7 @@ final class DatabaseServer implements AutoCloseable {
 
     DatabaseServer() throws SQLException {
         System.setProperty("h2.bindAddress", "127.0.0.1");
-        connection = DriverManager.getConnection(
-                "jdbc:h2:" + DATABASE + ";QUERY_STATISTICS=TRUE;QUERY_STATISTICS_MAX_ENTRIES=10000");
+        connection = DriverManager.getConnection("jdbc:h2:" + DATABASE);
         server = org.h2.tools.Server.createTcpServer("-tcpPort", "0").start();
     }
 
@@ -39,10 +43,26 @@ final class DatabaseServer implements AutoCloseable {
         return number("SELECT COUNT(*) FROM information_schema.sessions WHERE blocker_id IS NOT NULL");
     }
 
-    /** Returns how many rows the statements that store a result or a response have changed so far. */
+    /** Counts the writes of a result or a response, but not those of the timers, which fire each minute. */
+    public static class StoredResults extends TriggerAdapter {
+        private static final Set<String> OF_TIMERS = Set.of("export", "export-timer", "sales-report");
+        private static final AtomicInteger count = new AtomicInteger();
+
+        @Override
+        public void fire(Connection ofWriter, ResultSet before, ResultSet after) throws SQLException {
+            if (after.getBytes("result") != null && !OF_TIMERS.contains(after.getString("operation"))) {
+                count.incrementAndGet();
+            }
+        }
+    }
+
+    /** Returns how often a result or a response has been stored since the first call of this method. */
     int storedResults() throws SQLException {
-        return number("SELECT SUM(cumulative_row_count) FROM information_schema.query_statistics"
-                + " WHERE sql_statement LIKE 'UPDATE%idempotency_reservation%result = ?%'");
+        try (var statement = connection.createStatement()) {
+            statement.execute("CREATE TRIGGER IF NOT EXISTS stored AFTER UPDATE ON idempotency_reservation"
+                    + " FOR EACH ROW CALL '" + StoredResults.class.getName() + "'");
+        }
+        return StoredResults.count.get();
     }
 
     private int number(String query) throws SQLException {
