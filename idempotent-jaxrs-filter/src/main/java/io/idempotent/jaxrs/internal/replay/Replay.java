@@ -108,7 +108,7 @@ final class Replay implements ResponseHooks {
         if (!keepsEntity) {
             made.setEntity(response.getEntity(), resource.annotations(), response.getMediaType());
             if (response.getMediaType() == null) {
-                // Jersey leaves the header without a value, which Helidon cannot send.
+                // A runtime may leave the header without a value, which some servers cannot send.
                 made.getHeaders().remove(HttpHeaders.CONTENT_TYPE);
             }
         }
