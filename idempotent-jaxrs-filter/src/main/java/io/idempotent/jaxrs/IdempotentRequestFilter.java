@@ -79,7 +79,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
 
     @Override
     public void filter(ContainerRequestContext request) throws IOException {
-        // On Quarkus REST, an earlier filter may have moved this request to a worker thread.
+        // An earlier filter may have moved this request from an event loop to a worker thread.
         EventLoopRequest.runThenResumeOnEventLoop(request, () -> decide(request));
     }
 
