@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.spi.CDI;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.HeaderParam;
@@ -14,6 +15,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Response;
 
 import com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionSynchronizationRegistryImple;
 import io.idempotent.Idempotent;
@@ -45,6 +47,13 @@ class ChangeDuringCommitTest {
         public int version;
     }
 
+    /** Has a getter that looks a bean up, as one that runs a query does. */
+    public static class QueryingArticle extends Article {
+        public boolean isListed() {
+            return CDI.current().select(Articles.class).isResolvable();
+        }
+    }
+
     @Path("articles")
     @Produces("application/json")
     @ApplicationScoped
@@ -59,6 +68,16 @@ class ChangeDuringCommitTest {
             new TransactionSynchronizationRegistryImple().registerInterposedSynchronization(new Flush(article));
             article.version = change.equals("early") ? 1 : 0;
             return article;
+        }
+
+        @POST
+        @Path("querying-{version}")
+        @Idempotent(key = "#{key}")
+        public Response saveQuerying(@HeaderParam("Idempotency-Key") String key, @PathParam("version") int version) {
+            Article article = new QueryingArticle();
+            new TransactionSynchronizationRegistryImple().registerInterposedSynchronization(new Flush(article));
+            article.version = version;
+            return Response.ok(article).build();
         }
     }
 
@@ -118,6 +137,17 @@ class ChangeDuringCommitTest {
             assertThat(save(node, "late").join()).isEqualTo(FLUSHED);
             Eventually.holds(
                     Duration.ofMinutes(1), () -> save(node, "late").join().equals(FLUSHED));
+            assertThat(node.log()).contains(WARNING);
+        }
+    }
+
+    @Test
+    void getterThatMayQuery_causesAWarning_unlessTheMethodFlushes() throws Exception {
+        try (RetryNode node = new RetryNode(DefaultsLevel.NEWEST, Articles.class, Disturbances.class)) {
+            assertThat(save(node, "querying-1").join()).contains("\"version\":1");
+            assertThat(node.log()).as("after a method that flushes").doesNotContain(WARNING);
+
+            assertThat(save(node, "querying-0").join()).contains("\"version\":1");
             assertThat(node.log()).contains(WARNING);
         }
     }

@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 import io.idempotent.internal.bridge.MutableResponse;
+import io.idempotent.internal.bridge.MutableResponse.Change;
 import io.idempotent.internal.protocol.state.ResultState.StoreEntry;
 import io.idempotent.internal.protocol.state.Transaction;
 import io.idempotent.internal.protocol.store.CustomStore;
@@ -58,11 +59,11 @@ final class FlushedResult {
     void storeBeforeCommit(Transaction transaction) {
         if (response.isPresent()) {
             Optional<Completion> written = attempt.completion();
-            BooleanSupplier hasChanged = response.get().watchForChange();
+            Supplier<Change> change = response.get().watchForChange();
             transaction.beforeCommit(() -> {
                 // An interceptor may have run the method again, which has then written another outcome.
-                if (attempt.completion().equals(written) && hasChanged.getAsBoolean()) {
-                    storeChangedResponse();
+                if (attempt.completion().equals(written)) {
+                    storeOrWarn(change.get());
                 }
             });
         } else if (attempt.outcomes().holdEntities()) {
@@ -71,18 +72,26 @@ final class FlushedResult {
         }
     }
 
-    private void storeChangedResponse() {
-        // A custom store that writes through JPA would lose a write that follows the flush.
-        if (!(attempt.store() instanceof CustomStore) && !hasUnfitPool(attempt)) {
-            storeAgain(result);
+    private void storeOrWarn(Change change) {
+        if (change == Change.NONE) {
             return;
         }
+        if (change == Change.UNREADABLE) {
+            warnOfChange("a getter or serializer that reads static state may not run");
+        } else if (attempt.store() instanceof CustomStore || hasUnfitPool(attempt)) {
+            // A custom store that writes through JPA would lose a write that follows the flush.
+            warnOfChange("this pool or custom store may not write");
+        } else {
+            storeAgain(result);
+        }
+    }
+
+    private void warnOfChange(String obstacle) {
         attempt.warnings()
                 .once(
                         Message.RESPONSE_CHANGED_AT_COMMIT,
-                        "its result changed during the commit, when this pool or custom store may not write. A duplicate"
-                                + " can get the earlier values, for example after a crash. Call flush() before the"
-                                + " method returns an entity");
+                        "its result changed during the commit, when " + obstacle + ". A duplicate can get the earlier"
+                                + " values, for example after a crash. Call flush() before the method returns an entity");
     }
 
     /** Copies a list or map, because the caller may modify the returned collection before the transaction commits. */

@@ -57,7 +57,7 @@ public final class FieldSnapshot {
         }
     }
 
-    /** Returns whether a field or a container now holds something else. */
+    /** Returns whether a field or a container now holds something else. An inaccessible field counts as changed. */
     public boolean hasChanged() {
         return states.entrySet().stream()
                 .anyMatch(earlier -> !areSame(earlier.getValue(), readState(earlier.getKey())));
@@ -118,7 +118,6 @@ public final class FieldSnapshot {
                 .filter(field -> !Modifier.isTransient(field.getModifiers()) || isOfApplication(field))
                 // The enclosing instance of an inner class is often a bean, which leads to the whole application.
                 .filter(field -> !field.getName().startsWith("this$"))
-                .filter(Field::trySetAccessible)
                 .toList();
     }
 

@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import jakarta.ws.rs.container.AsyncResponse;
 
@@ -48,9 +48,9 @@ record RequestFormat(FirstRequest first, ResultRenderer format, ResponsePath pat
          * and must not run during the commit, because EclipseLink would then write its changes twice.
          */
         @Override
-        public BooleanSupplier watchForChange() {
+        public Supplier<Change> watchForChange() {
             FieldSnapshot fields = new FieldSnapshot(Objects.requireNonNull(ResponsePath.entity(result)));
-            return () -> fields.hasChanged() && first.isDraftOutdated(result);
+            return () -> fields.hasChanged() ? first.compareWithDraft(result) : Change.NONE;
         }
 
         @Override

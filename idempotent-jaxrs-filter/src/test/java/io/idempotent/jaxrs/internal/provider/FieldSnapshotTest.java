@@ -14,6 +14,8 @@ import jakarta.inject.Provider;
 import jakarta.ws.rs.core.GenericEntity;
 
 import io.openliberty.guides.GuideEntity;
+import org.ietf.jgss.GSSException;
+import org.ietf.jgss.Oid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -58,6 +60,12 @@ class FieldSnapshotTest {
         entity.version++;
 
         assertThat(snapshot.hasChanged()).isTrue();
+    }
+
+    /** The module of {@code Oid} does not open its package. */
+    @Test
+    void snapshot_takesAnInaccessibleFieldAsChanged() throws GSSException {
+        assertThat(new FieldSnapshot(new Page(new Oid("1.2"))).hasChanged()).isTrue();
     }
 
     @ParameterizedTest
