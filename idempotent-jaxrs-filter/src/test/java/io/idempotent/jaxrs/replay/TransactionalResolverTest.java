@@ -79,6 +79,9 @@ public class TransactionalResolverTest {
             if ("ann".equals(USER.get())) {
                 return Optional.of("ann");
             }
+            if (TlsLogin.CURRENT_USER.get() != null) {
+                return Optional.of(TlsLogin.CURRENT_USER.get());
+            }
             COMPLETED.add(database.number("SELECT COUNT(*) FROM idempotency_reservation WHERE result IS NOT NULL"));
             if (Boolean.getBoolean("tests.resolver.catches")) {
                 // A resolver that catches the failure of its query leaves the transaction marked for rollback.
@@ -110,8 +113,8 @@ public class TransactionalResolverTest {
     public static class Payslips {
         @POST
         @Idempotent(key = "#{month}")
-        public Response issue(@HeaderParam("Idempotency-Key") String month, @HeaderParam("Api-Key") String user) {
-            return Response.ok(new Payslip(user.equals("ann"))).build();
+        public Response issue(@HeaderParam("Idempotency-Key") String month) {
+            return Response.ok(new Payslip(true)).build();
         }
 
         @POST
@@ -124,22 +127,24 @@ public class TransactionalResolverTest {
         }
     }
 
-    @Test
     @Tag("one-runtime")
-    void draftAfterACrash_isReplayedOnlyWithTheFirstCredentials() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"Api-Key", TlsLogin.USER, TlsLogin.CERTIFICATE})
+    void draftAfterACrash_isReplayedOnlyWithTheFirstCredentials(String credential) throws Exception {
         Map<String, String> settings = Map.of("tests.resolver", "true", "idempotent.redis.address", "");
-        try (RetryNode node = new RetryNode(DefaultsLevel.NEWEST, settings, Payslips.class, Disturbances.class)) {
+        try (RetryNode node =
+                new RetryNode(DefaultsLevel.NEWEST, settings, Payslips.class, TlsLogin.class, Disturbances.class)) {
             node.post("disturbances/hold/committed-may", Map.of()).join();
-            CompletableFuture<String> first = issuePayslip(node, "", "ann");
+            CompletableFuture<String> first = issuePayslip(node, "", credential, "ann");
             node.post("disturbances/await/committed-may", Map.of()).join();
             Runnable restoreRecord = node.saveNewestRecord();
             node.post("disturbances/release/committed-may", Map.of()).join();
             assertThat(first.join()).contains("5000");
-            assertThat(retryPayslip(node, "", "ann")).contains("5000");
+            assertThat(retryPayslip(node, "", credential, "ann")).contains("5000");
             restoreRecord.run();
 
-            assertThat(retryPayslip(node, "", "bob")).contains("answer-gone");
-            assertThat(retryPayslip(node, "", "ann")).contains("5000");
+            assertThat(retryPayslip(node, "", credential, "bob")).contains("answer-gone");
+            assertThat(retryPayslip(node, "", credential, "ann")).contains("5000");
         }
     }
 
@@ -147,24 +152,25 @@ public class TransactionalResolverTest {
     void userWhomAnInterceptorLogsIn_isNotTakenForAGuest() throws Exception {
         Map<String, String> settings = Map.of("tests.resolver", "true");
         try (RetryNode node = new RetryNode(DefaultsLevel.NEWEST, settings, Payslips.class, Disturbances.class)) {
-            assertThat(issuePayslip(node, "/intercepted", "ann").join()).contains("5000");
+            assertThat(issuePayslip(node, "/intercepted", "Api-Key", "ann").join())
+                    .contains("5000");
 
-            assertThat(retryPayslip(node, "/intercepted", "ann")).contains("5000");
-            assertThat(retryPayslip(node, "/intercepted", "guest")).contains("answer-gone");
+            assertThat(retryPayslip(node, "/intercepted", "Api-Key", "ann")).contains("5000");
+            assertThat(retryPayslip(node, "/intercepted", "Api-Key", "guest")).contains("answer-gone");
         }
     }
 
-    private static String retryPayslip(RetryNode node, String path, String user) {
+    private static String retryPayslip(RetryNode node, String path, String credential, String user) {
         Eventually.holds(
                 Duration.ofMinutes(1),
-                () -> !issuePayslip(node, path, user).join().contains("in-progress"));
-        return issuePayslip(node, path, user).join();
+                () -> !issuePayslip(node, path, credential, user).join().contains("in-progress"));
+        return issuePayslip(node, path, credential, user).join();
     }
 
-    private static CompletableFuture<String> issuePayslip(RetryNode node, String path, String user) {
+    private static CompletableFuture<String> issuePayslip(RetryNode node, String path, String credential, String user) {
         Map<String, String> headers = new HashMap<>(Wire.newHeaders());
         headers.put("Idempotency-Key", "may");
-        headers.put("Api-Key", user);
+        headers.put(credential, user);
         return node.post("payslips" + path, headers).thenApply(Wire::body);
     }
 

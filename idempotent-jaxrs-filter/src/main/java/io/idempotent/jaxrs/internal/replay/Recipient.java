@@ -4,6 +4,8 @@ package io.idempotent.jaxrs.internal.replay;
 
 import java.net.URI;
 import java.security.Principal;
+import java.security.cert.Certificate;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +44,8 @@ record Recipient(String principal, String client, String exact) {
 
     private static final String ARRIVED_HEADERS = "io.idempotent.jaxrs.arrived-headers";
 
+    private static final String CLIENT_CERTIFICATES = "jakarta.servlet.request.X509Certificate";
+
     /**
      * Saves the request's headers before any request filter has changed them. Anonymous callers are told apart by their
      * headers, and a filter may remove the very header in which two callers differ. So the digest that identifies such
@@ -78,15 +82,34 @@ record Recipient(String principal, String client, String exact) {
     }
 
     /**
-     * Returns a tag that needs no {@code PrincipalResolver}. It covers the query and the headers that do not change between
-     * retries, and so the credentials from which a resolver finds the caller's name.
+     * Returns a tag that needs no {@code PrincipalResolver}. It covers the credentials from which a resolver finds the
+     * caller's name: the container's user, the client certificate, the query, and the headers that do not change between
+     * retries. Unlike {@link #client}, it ignores what filters have done to the headers.
      */
-    static String tagCredentials(ContainerRequestContext request, Map<String, List<String>> headers) {
+    static String tagCredentials(ContainerRequestContext request, String user, Map<String, List<String>> headers) {
         Map<?, ?> arrived = request.getProperty(ARRIVED_HEADERS) instanceof Map<?, ?> saved ? saved : headers;
         Map<?, ?> lasting = new TreeMap<>(arrived);
         lasting.keySet().removeIf(name -> PER_ATTEMPT.matcher(name.toString()).matches());
         String query = request.getUriInfo().getRequestUri().getRawQuery();
-        return StoredResponse.tagOf("credentials " + query + " " + lasting);
+        String login = principalTag(user) + " " + readCertifiedKey(request);
+        return StoredResponse.tagOf("credentials " + login + " " + query + " " + lasting);
+    }
+
+    /** Returns the public key of the client certificate, or "" if the servlet container reports none. */
+    private static String readCertifiedKey(ContainerRequestContext request) {
+        return request.getProperty(CLIENT_CERTIFICATES) instanceof Certificate[] chain && chain.length > 0
+                ? HexFormat.of().formatHex(chain[0].getPublicKey().getEncoded())
+                : "";
+    }
+
+    /** Returns the name of the container's user, or "" if there is none. */
+    static String readUserName(ContainerRequestContext request) {
+        try {
+            return userOf(request).map(Principal::getName).orElse("");
+        } catch (RuntimeException anonymous) {
+            // An application's SecurityContext may throw for a guest.
+            return "";
+        }
     }
 
     /**

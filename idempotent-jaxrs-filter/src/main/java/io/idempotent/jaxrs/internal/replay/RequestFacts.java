@@ -33,6 +33,9 @@ final class RequestFacts {
     private final Supplier<Optional<Recipient>> draftRecipient;
     private volatile @Nullable Recipient recipient;
 
+    /** The container's user for {@link #credentialsTag}, which is read before the method's transaction begins. */
+    private final String userName;
+
     /**
      * Collects what is known of a request before its method runs.
      *
@@ -71,6 +74,8 @@ final class RequestFacts {
             this.recipient = early.isGuest() ? null : early;
         }
         this.draftRecipient = endpoint.allowsResultDraft() ? prepareDraftRecipient() : Optional::empty;
+        boolean mayBindCredentials = policy.keys() != Keys.OF_CALLER && !policy.storesResults() && needsResolver();
+        this.userName = mayBindCredentials ? Recipient.readUserName(request) : "";
     }
 
     /**
@@ -118,7 +123,7 @@ final class RequestFacts {
     }
 
     String credentialsTag() {
-        return Recipient.tagCredentials(request, path.headers());
+        return Recipient.tagCredentials(request, userName, path.headers());
     }
 
     Recipient recipient() {
