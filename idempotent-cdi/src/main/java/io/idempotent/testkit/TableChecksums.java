@@ -65,38 +65,57 @@ final class TableChecksums {
 
     TableChecksums add(Connection connection) throws SQLException {
         databases.add(identify(connection));
+        if (connection.getMetaData().getDatabaseProductName().equals("H2")) {
+            readTablesLazily(connection);
+        } else {
+            readTables(connection);
+        }
+        return this;
+    }
+
+    private void readTables(Connection connection) throws SQLException {
         // PostgreSQL streams rows only in a transaction.
         boolean wasAutoCommit = connection.getAutoCommit();
         if (wasAutoCommit) {
             connection.setAutoCommit(false);
         }
         try {
-            setLazyOnH2(connection, true);
             for (Table table : listTables(connection)) {
                 checksums.put(table, readChecksum(connection, table));
             }
         } finally {
-            setLazyOnH2(connection, false);
             if (wasAutoCommit) {
                 connection.rollback();
                 connection.setAutoCommit(true);
             }
         }
-        return this;
+    }
+
+    /**
+     * H2 ignores the fetch size, and by default copies a whole result into memory. Below {@code REPEATABLE READ}, it can
+     * discard parts of its file that a lazy query still needs.
+     */
+    private void readTablesLazily(Connection connection) throws SQLException {
+        int isolation = connection.getTransactionIsolation();
+        connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+        try {
+            setLazy(connection, true);
+            readTables(connection);
+        } finally {
+            setLazy(connection, false);
+            connection.setTransactionIsolation(isolation);
+        }
+    }
+
+    private static void setLazy(Connection connection, boolean isLazy) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SET LAZY_QUERY_EXECUTION " + isLazy);
+        }
     }
 
     private static String identify(Connection connection) throws SQLException {
         DatabaseMetaData database = connection.getMetaData();
         return database.getURL() + " " + database.getUserName() + " " + connection.getCatalog();
-    }
-
-    /** H2 ignores the fetch size, and by default copies a whole result into memory. */
-    private static void setLazyOnH2(Connection connection, boolean isLazy) throws SQLException {
-        if (connection.getMetaData().getDatabaseProductName().equals("H2")) {
-            try (Statement statement = connection.createStatement()) {
-                statement.execute("SET LAZY_QUERY_EXECUTION " + isLazy);
-            }
-        }
     }
 
     private List<Table> listTables(Connection connection) throws SQLException {

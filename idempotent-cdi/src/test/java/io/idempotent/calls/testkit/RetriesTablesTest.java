@@ -76,7 +76,9 @@ class RetriesTablesTest {
     @Tag("slow")
     @Tag("long")
     void oneChangeInAMillionRows_isFoundIn256Megabytes(@TempDir Path directory) throws Exception {
-        String url = database == TestDatabase.H2 ? "jdbc:h2:" + directory.resolve("large") : database.newUrl();
+        // These options make H2 compact its file while the table is read, as it otherwise does only on a slow machine.
+        String h2 = "jdbc:h2:" + directory.resolve("large") + ";RETENTION_TIME=0;WRITE_DELAY=100";
+        String url = database == TestDatabase.H2 ? h2 : database.newUrl();
         Path log = directory.resolve("log");
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         Process process = new ProcessBuilder(
