@@ -32,9 +32,9 @@ public class OrderResource {
     @Transactional
     @Idempotent(name = "place-order", key = "#{order.number}", payload = "#{order.amount}")
     public void place(Order order) {
+        ledger.add(order.number(), order.amount());
         JsonObject message =
                 Json.createObjectBuilder().add("placed", order.number()).build();
         outbox.add(message.toString());
-        ledger.add(order.number(), order.amount());
     }
 }

@@ -16,7 +16,5 @@ public class Ledger {
 
     public void add(String number, BigDecimal amount) {
         entities.persist(new Booking(number, amount));
-        // If a shutdown closes JPA before the commit, Hibernate skips its flush, and the transaction still commits.
-        entities.flush();
     }
 }

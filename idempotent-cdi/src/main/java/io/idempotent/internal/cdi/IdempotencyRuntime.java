@@ -30,6 +30,7 @@ import io.idempotent.internal.cdi.check.DeployedApplication;
 import io.idempotent.internal.cdi.check.RetainedBeans;
 import io.idempotent.internal.cdi.check.changes.DeployedOperation;
 import io.idempotent.internal.cdi.lookup.CdiLookup;
+import io.idempotent.internal.cdi.runtime.ClosedJpaGuard;
 import io.idempotent.internal.cdi.runtime.DeployedStores;
 import io.idempotent.internal.cdi.runtime.EntryPoints;
 import io.idempotent.internal.cdi.runtime.GracefulShutdown;
@@ -225,6 +226,7 @@ public class IdempotencyRuntime {
         if (isQuarkus() && library.ifStarted().isPresent()) {
             Quarkus.pauseScheduler(lookup());
         }
+        library.ifStarted().flatMap(Library::jpaGuard).ifPresent(ClosedJpaGuard::watchFactories);
         awaitRunningCalls();
     }
 

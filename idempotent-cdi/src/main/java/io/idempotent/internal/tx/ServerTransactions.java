@@ -2,11 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.tx;
 
+import java.lang.annotation.Annotation;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import jakarta.transaction.TransactionManager;
+import jakarta.transaction.TransactionScoped;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 
 import io.idempotent.AfterCommitTasks;
@@ -53,6 +55,11 @@ public final class ServerTransactions {
             return TaskFailures::runLogged;
         }
         return new JtaAfterCommitTasks(registry(server).orElseThrow(), server);
+    }
+
+    /** Returns the scope {@code @TransactionScoped}. Call this method only if the server has Jakarta Transactions. */
+    public static Class<? extends Annotation> loadScope() {
+        return TransactionScoped.class;
     }
 
     /** Returns whether the server has Jakarta Transactions. A servlet container may lack even the API classes. */

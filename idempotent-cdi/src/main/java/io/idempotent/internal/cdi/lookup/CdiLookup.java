@@ -164,14 +164,22 @@ public final class CdiLookup implements ServerLookup {
 
     @Override
     public boolean hasInstance(Class<?> type) {
-        if (!hasOne(type)) {
-            return false;
-        }
-        Bean<?> bean = selectCandidates(type).getHandle().getBean();
+        return hasOne(type)
+                && findInstance(selectCandidates(type).getHandle().getBean()).isPresent();
+    }
+
+    /** Returns the instances that the container already has of all beans of this type, with any qualifier. */
+    public List<Object> findInstances(Class<?> type) {
+        return container.getBeans(type, Any.Literal.INSTANCE).stream()
+                .flatMap(bean -> findInstance(bean).stream())
+                .toList();
+    }
+
+    private Optional<Object> findInstance(Bean<?> bean) {
         try {
-            return container.getContext(bean.getScope()).get(bean) != null;
+            return Optional.ofNullable(container.getContext(bean.getScope()).get(bean));
         } catch (ContextNotActiveException outsideItsScope) {
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -28,6 +28,7 @@ import io.idempotent.spi.Monitoring;
  * @param monitoring reports the health and activity of the library
  * @param registerMeters registers the meters with Micrometer, if the application uses it
  * @param shutdown waits for running calls
+ * @param jpaGuard fails a commit after a shutdown has closed JPA, if the runtime needs that
  * @param resources the resources to close when the application stops, in this order
  */
 public record Library(
@@ -42,6 +43,7 @@ public record Library(
         Monitoring monitoring,
         Runnable registerMeters,
         GracefulShutdown shutdown,
+        Optional<ClosedJpaGuard> jpaGuard,
         List<AutoCloseable> resources) {
 
     /** Closes all resources. If closing one of them fails, the failure is logged and the others are still closed. */

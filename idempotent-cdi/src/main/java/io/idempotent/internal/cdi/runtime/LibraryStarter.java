@@ -200,7 +200,8 @@ final class LibraryStarter {
         startDatasources(datasources, status, background);
 
         Waiters waiting = createWaiters();
-        Drivers drivers = createDrivers(renewals, waiting, background, events);
+        Optional<ClosedJpaGuard> jpaGuard = ClosedJpaGuard.createIfNeeded(server);
+        Drivers drivers = createDrivers(jpaGuard, renewals, waiting, background, events);
         monitors.publish(monitors.instruments(reconciliation, waiting, renewals, drivers), background, resources);
         GracefulShutdown shutdown =
                 new GracefulShutdown(drivers.running(), settings.shutdownTimeout(), settings.shutdownAwaitsAllCalls());
@@ -217,6 +218,7 @@ final class LibraryStarter {
                 monitors.monitoring(),
                 monitors::registerMeters,
                 shutdown,
+                jpaGuard,
                 List.copyOf(resources));
     }
 
@@ -259,9 +261,14 @@ final class LibraryStarter {
         return new Waiters(maxCalls, LibraryStarter::pause, System::nanoTime);
     }
 
-    private Drivers createDrivers(Renewals renewals, Waiters waiting, Background background, EventPublisher events) {
+    private Drivers createDrivers(
+            Optional<ClosedJpaGuard> jpaGuard,
+            Renewals renewals,
+            Waiters waiting,
+            Background background,
+            EventPublisher events) {
         return new Drivers(
-                ServerTransactions.of(server),
+                jpaGuard.isPresent() ? jpaGuard.get()::guardCurrentTransaction : ServerTransactions.of(server),
                 renewals,
                 waiting,
                 background.ends(),

@@ -50,6 +50,10 @@ public final class RunningCalls {
                 && attempt.state().transaction() instanceof TransactionState.Active;
     }
 
+    public boolean isEmpty() {
+        return attempts.isEmpty();
+    }
+
     public OpenRequests requests() {
         return requests;
     }
