@@ -47,6 +47,7 @@ class QuarkusIT extends ServerSuite {
     @Order(6)
     @DisplayName("Flyway runs first; Hibernate's schema per tenant")
     @Override
+    @Tag("full-only")
     void flyway() {
         assertMigratesFirst(new QuarkusServer("Quarkus validate", Jdk.from(17)), "validate", SchemaPerTenant::play);
         assertMigratesFirst(new QuarkusServer("Quarkus none", Jdk.from(17)), "none", http -> {});
@@ -55,6 +56,7 @@ class QuarkusIT extends ServerSuite {
     @Test
     @Order(6)
     @DisplayName("same responses with Jackson")
+    @Tag("full-only")
     void sameResponsesWithJackson() {
         assertSameResponsesWithJackson(DefaultsLevel.NEWEST);
         assertSameResponsesWithJackson("1.0");

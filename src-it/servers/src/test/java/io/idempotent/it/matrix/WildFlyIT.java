@@ -90,6 +90,7 @@ class WildFlyIT extends RedeploySuite {
     @Test
     @Order(9)
     @DisplayName("messages in a database outage")
+    @Tag("full-only")
     void messagesInAnOutage(@TempDir Path documented) throws Exception {
         JmsRecipe.assertSurvivesAnOutage(server(), DELIVERY_LIMIT, documented);
     }
@@ -195,6 +196,7 @@ class WildFlyIT extends RedeploySuite {
     @Test
     @Order(9)
     @DisplayName("timer on two nodes")
+    @Tag("full-only")
     void timer() {
         Deployment one = Applications.scenarios("node-one", "scenarios-jobs.jar");
         Deployment two = Applications.scenarios("node-two", "scenarios-jobs.jar");
