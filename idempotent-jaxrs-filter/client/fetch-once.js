@@ -21,6 +21,9 @@ const ANGULAR_RESPONSE = 4;
 const SAFE_METHODS = ["get", "head", "options"];
 // These headers only label a request for logs, so they differ between the two halves of a double click.
 const TRACE_HEADER = /^(traceparent|tracestate|sentry-trace|b3|x-b3-.+|(x-)?(request|correlation|trace)-?id)$/i;
+// These headers name no tenant, and can also differ within a double click, as when a login renews the CSRF token.
+const CSRF_HEADER = /([cx]srf|anti-?forgery|request-?verification)[-_]?(token|header|protection)?$/i;
+const TIME_HEADER = /(timestamp(-ms|-utc)?|nonce)$|^(x-)?((request|client)-?(time|date)|time|date|sent-at)$/i;
 
 /** @type {Map<string, Turn<unknown>>} */
 const latestTurns = new Map();
@@ -95,9 +98,9 @@ export function interceptOnce(request, next, options = {}) {
       return { key, response: outcome, code: await readProblemCode(outcome.error) };
     };
 
-    const names = request.headers?.keys().filter((name) => !TRACE_HEADER.test(name));
-    const lines = names?.map((name) => [name, request.headers?.getAll(name)]);
-    const headers = JSON.stringify([lines, request.withCredentials, request.responseType]);
+    /** @type {[string, unknown][] | undefined} */
+    const lines = request.headers?.keys().map((name) => [name, request.headers?.getAll(name)]);
+    const headers = describeHeaders(lines ?? [], [request.withCredentials, request.responseType]);
     submit({ request: plain, content: contentOf(plain, body), headers, send }, options)
       .then(({ response }) => {
         if (!response.ok) throw response;
@@ -197,7 +200,10 @@ async function sendAfter(previous, call, slot) {
   const [before, now] = await Promise.all([previous.call.content, call.content]);
   const isComparable = before !== null && now !== null;
   if (isComparable && before === now && previous.call.user === call.user) {
-    return previous.call.headers === call.headers ? reply : sendWithOtherHeaders(call, slot, reply);
+    // A stale token or timestamp may have caused a rejection, so a request with a fresh one is then still sent.
+    const compared = reply.response.ok ? "stable" : "all";
+    const hasSameHeaders = previous.call.headers[compared] === call.headers[compared];
+    return hasSameHeaders ? reply : sendWithOtherHeaders(call, slot, reply);
   }
   // A user who has changed the request before its confirmation came may have meant a correction.
   const isClearlyNew = isComparable && !overlaps;
@@ -585,10 +591,12 @@ function storage() {
 
 /** @type {(request: Request, body: unknown) => Transport<Response>} */
 function fetchTransport(request, body) {
+  /** @type {[string, string][]} */
+  const lines = [...request.headers].map(([name, value]) => [name, omitBoundary(value, request)]);
   return {
     request,
     content: contentOf(request, body),
-    headers: omitBoundary(JSON.stringify([omitTraces(request.headers), request.credentials]), request),
+    headers: describeHeaders(lines, [request.credentials]),
     async send(header, key) {
       const response = await fetchWithHeader(request, header, key);
       // This also reads the body of a success, so that the key stays if the connection breaks halfway.
@@ -617,7 +625,7 @@ function axiosTransport(axios, next, config) {
   return {
     request,
     content: contentOf(request, config.data),
-    headers: JSON.stringify([omitTraces(config.headers), config.auth, config.withCredentials, config.responseType]),
+    headers: describeHeaders(config.headers, [config.auth, config.withCredentials, config.responseType]),
     async send(header, key) {
       let original;
       let failure;
@@ -712,9 +720,11 @@ function omitBoundary(text, request) {
   return boundary ? text.replaceAll(boundary, "") : text;
 }
 
-/** @param {Iterable<[string, unknown]>} headers */
-function omitTraces(headers) {
-  return [...headers].filter(([name]) => !TRACE_HEADER.test(name));
+/** @type {(headers: Iterable<[string, unknown]>, settings: unknown[]) => Transport<unknown>["headers"]} */
+function describeHeaders(headers, settings) {
+  const all = [...headers].filter(([name]) => !TRACE_HEADER.test(name));
+  const stable = all.filter(([name]) => !CSRF_HEADER.test(name) && !TIME_HEADER.test(name));
+  return { all: JSON.stringify([all, settings]), stable: JSON.stringify([stable, settings]) };
 }
 
 /** @param {Blob | Request} source */

@@ -345,6 +345,18 @@ const LIBRARIES = {
   },
 };
 
+const CHANGING_HEADERS = [
+  "X-CSRF-Token",
+  "X-XSRF-TOKEN",
+  "X-CSRFToken",
+  "_csrf",
+  "RequestVerificationToken",
+  "X-Timestamp",
+  "X-Shop-Timestamp",
+  "X-Request-Time",
+  "X-Nonce",
+];
+
 for (const [library, send] of Object.entries(LIBRARIES)) {
   const sendFor = (tenant) => send("a", { "X-Tenant": tenant });
   const sendTraced = () => send("a", { "X-Trace": randomUUID() });
@@ -369,6 +381,34 @@ for (const [library, send] of Object.entries(LIBRARIES)) {
   test(`${library}: a double click with common trace headers sends one request`, async () => {
     await Promise.all(["1", "2"].map((id) => send("a", { traceparent: id, "X-Request-ID": id, correlationId: id })));
     assert.equal(fetch.mock.callCount(), 1);
+  });
+
+  for (const header of CHANGING_HEADERS) {
+    test(`${library}: a guest's double click with another ${header} orders once`, async () => {
+      // The first request logs the guest in, and the new user has no keys yet.
+      fetch.mock.mockImplementationOnce((...request) => serve(...request).finally(() => records.clear()));
+      await Promise.all([send("a"), send("a", { [header]: "1" })]);
+      assert.equal(await send("a", { [header]: "2" }), "a");
+      assertOutcome("a", 0);
+    });
+  }
+
+  test(`${library}: tenants stay apart although their tokens and timestamps are not compared`, async () => {
+    await Promise.all([..."XYZ"].map((id) => send("a", { "X-Tenant": id, "X-CSRF-Token": id, "X-Timestamp": id })));
+    assertOutcome("XaYaZa", 0);
+  });
+
+  for (const header of ["Authorization", "X-Auth-Token", "X-CSRF-Tenant", "X-Timestamp-Account", "X-Delivery-Date"]) {
+    test(`${library}: a request with another ${header} reaches the server`, async () => {
+      await Promise.all(["1", "2"].map((value) => send("a", { [header]: value })));
+      assert.equal(fetch.mock.callCount(), 2);
+    });
+  }
+
+  test(`${library}: the rejection of a stale CSRF token does not answer a request with a fresh one`, async () => {
+    faults = { a: 403 };
+    await Promise.all([assert.rejects(send("a", { "X-CSRF-Token": "1" })), send("a", { "X-CSRF-Token": "2" })]);
+    assertOutcome("a", 0);
   });
 
   test(`${library}: a double click with a multipart body sends one request`, async () => {

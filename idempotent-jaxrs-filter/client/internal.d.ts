@@ -8,8 +8,12 @@ export interface Transport<R> {
   request: Request;
   /** Is equal for equal requests, and null if the browser cannot read the body. */
   content: Promise<string | null>;
-  /** Is equal if the headers without traces, the credentials and the type of the response are equal. */
-  headers: string;
+  headers: {
+    /** Is equal if the headers without traces, the credentials and the type of the response are equal. */
+    all: string;
+    /** Also leaves out CSRF tokens, timestamps and nonces. */
+    stable: string;
+  };
   send(header: string, key: string): Promise<Reply<R>>;
 }
 
