@@ -168,6 +168,11 @@ public class IdempotencyRuntime {
         return library;
     }
 
+    /** Returns the setting {@code idempotent.form.one-id-per-request}, whichever module of an EAR has the settings. */
+    public boolean hasOneFormIdPerRequest() {
+        return library.settings().hasOneFormIdPerRequest();
+    }
+
     /**
      * Delivers an event to an idempotent observer method. {@link InterceptedObservers} calls this method through the
      * client proxy, because Weld may skip the observer's interceptors unless a client proxy lies in between. That works

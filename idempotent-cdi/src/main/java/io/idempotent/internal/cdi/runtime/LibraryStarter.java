@@ -102,7 +102,7 @@ final class LibraryStarter {
                     Message.UNKNOWN_SETTING,
                     name,
                     "is not a setting of this version and has no effect; docs/reference/settings.md lists all"
-                            + " settings."));
+                            + " settings. Names are case-sensitive, and an override needs /Idempotent/."));
         }
     }
 

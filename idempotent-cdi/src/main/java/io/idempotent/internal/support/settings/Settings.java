@@ -46,6 +46,7 @@ import io.idempotent.spi.HttpSettings;
  * @param usesMicrometer whether a {@code MeterRegistry} bean gets the metrics
  * @param http how requests with an idempotency key are handled
  * @param replays how responses are replayed if the application's JAX-RS providers can change them
+ * @param hasOneFormIdPerRequest whether all Faces forms of a response get the same id, as in 1.6.0
  * @param suppressedChecks the checks that the application has turned off
  * @param deprecated the deprecated settings, each of which overrides a built-in value
  * @param problems the errors in the configuration; an invalid setting gets its default, or false if it is a boolean
@@ -79,6 +80,7 @@ public record Settings(
         boolean usesMicrometer,
         HttpSettings http,
         Replays replays,
+        boolean hasOneFormIdPerRequest,
         Set<Findings.Suppression> suppressedChecks,
         DeprecatedSettings deprecated,
         List<Problem> problems) {

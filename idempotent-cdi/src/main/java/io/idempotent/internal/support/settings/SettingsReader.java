@@ -80,6 +80,12 @@ public final class SettingsReader {
             .map(member -> "/Idempotent/" + member)
             .toList();
 
+    /**
+     * Matches the name of an override in any letter case. It does not match Fault Tolerance's settings for a method
+     * that is named {@code idempotent}, because those have one more segment.
+     */
+    private static final Pattern OVERRIDE_IN_ANY_CASE = Pattern.compile("(?i)[^/]*[^/.](/[^/]+)?/idempotent/[\\w-]+");
+
     private final Function<String, Optional<String>> source;
     private final List<Problem> problems = new ArrayList<>();
 
@@ -135,9 +141,11 @@ public final class SettingsReader {
     public static List<String> unknown(Config config) {
         List<String> known =
                 names().stream().map(name -> name.replace('-', '.')).toList();
-        return StreamSupport.stream(config.getPropertyNames().spliterator(), false)
+        List<String> configured = StreamSupport.stream(config.getPropertyNames().spliterator(), false)
                 .map(ByteOrderMarks::without)
-                .filter(name -> isUnknown(name, known))
+                .toList();
+        return configured.stream()
+                .filter(name -> isUnknown(name, known) && !isAliasOfOverride(name, configured))
                 .sorted()
                 .toList();
     }
@@ -146,7 +154,17 @@ public final class SettingsReader {
         if (name.startsWith("idempotent.")) {
             return !knownSettings.contains(name.replace('-', '.'));
         }
-        return name.contains("/Idempotent/") && OVERRIDES.stream().noneMatch(name::endsWith);
+        boolean looksLikeOverride = name.contains("/Idempotent/")
+                || OVERRIDE_IN_ANY_CASE.matcher(name).matches();
+        return looksLikeOverride && OVERRIDES.stream().noneMatch(name::endsWith);
+    }
+
+    /** SmallRye Config lists each environment variable a second time, in lower case and with dots for underscores. */
+    private static boolean isAliasOfOverride(String name, List<String> configured) {
+        return configured.stream()
+                .filter(other -> other.contains("/Idempotent/"))
+                .map(override -> override.toLowerCase(Locale.ROOT).replace('_', '.'))
+                .anyMatch(name::equals);
     }
 
     /** Returns the names of all settings, except the overrides of single operations. */
@@ -242,6 +260,7 @@ public final class SettingsReader {
                         readFlag(SaferDefault.STRICT_REPLAY),
                         readFlag(SaferDefault.RECOGNIZE_RETRIES),
                         readClassNames("idempotent.http.repeatable-providers")),
+                readFlag("idempotent.form.one-id-per-request"),
                 readSuppressions("idempotent.suppress-checks"),
                 deprecated,
                 problems);

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import io.idempotent.Idempotent;
 import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.spi.Binding;
+import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import org.junit.jupiter.api.BeforeAll;
@@ -103,6 +104,36 @@ class SettingsPageTest {
                         .build()))
                 .containsExactly(
                         "idempotent.sql.retenton", "shop.Desk/Idempotent/key", "shop.Desk/book/Idempotent/leese");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "shop.Pay/pay/idempotent/retention",
+                "shop.Pay/IDEMPOTENT/RETENTION",
+                "shop.Pay/pay/Idempotent/waitlimit",
+                "%prod.shop.Pay$Inner/pay/idempotent/wait-limit"
+            })
+    void overrideInAnotherLetterCase_isFound_unlikeSimilarNamesThatAreCorrect(String wrong) {
+        Map<String, String> file = Map.of(
+                wrong,
+                "90d",
+                "shop.Pay/pay/Idempotent/retention",
+                "30d",
+                "shop.Pay/idempotent/Idempotent/lease",
+                "1m",
+                "shop.Pay/idempotent/Retry/maxRetries",
+                "2",
+                "roles./api/idempotent/token",
+                "customer");
+        Map<String, String> environment =
+                Map.of("shop.Pay/pay_back/Idempotent/waitLimit", "5s", "SHOP_PAY_IDEMPOTENT_LEASE", "1m");
+
+        assertThat(SettingsReader.unknown(new SmallRyeConfigBuilder()
+                        .withSources(
+                                new PropertiesConfigSource(file, "test", 100), new EnvConfigSource(environment, 300))
+                        .build()))
+                .containsExactly(wrong);
     }
 
     @Test

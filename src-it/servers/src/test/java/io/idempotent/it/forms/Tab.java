@@ -112,6 +112,23 @@ record Tab(Browser browser, Form form, Network network, RunningShop shop) {
         return navigate(() -> browser.value("document.getElementById('" + id + "').click()"));
     }
 
+    /** Clicks each button in turn, and waits for its response, with or without Ajax. */
+    Tab press(String... ids) {
+        for (String id : ids) {
+            markPage();
+            browser.value("window.awaitedResponses++; document.getElementById('" + id + "').click()");
+            awaitResponse();
+        }
+        return this;
+    }
+
+    Tab pressAndLoseResponse(String id) {
+        network.losesResponses = true;
+        press(id);
+        network.losesResponses = false;
+        return this;
+    }
+
     /** Clicks an Ajax button that orders nothing, and must replace the order's form. */
     Tab redrawBy(String id) {
         markPage();

@@ -41,7 +41,7 @@ final class Visit implements AutoCloseable {
         browser.send("Network.clearBrowserCookies", Map.of());
     }
 
-    private Tab guestTab() {
+    Tab guestTab() {
         Tab tab = new Tab(browser.newTab(), form, network, shop);
         tabs.add(tab);
         return tab;
