@@ -108,6 +108,7 @@ public final class MethodCheck {
         checkJoinedReconciliation();
         checkLateObserver();
         ReplyParameterCheck.check(method, definition, check);
+        MvcControllerCheck.warn(method, definition, check);
         FaultToleranceCheck.warn(method, check);
         CheckedExceptionCheck.warn(method, definition, context.settings().rollback(), check);
         check.claim(definition, method.businessLogicTransaction());

@@ -61,7 +61,7 @@ final class ReplyParameterCheck {
     }
 
     /** Returns whether a duplicate can return without running the method. Otherwise it runs, or gets an exception. */
-    private static boolean returnsWithoutRunning(Definition definition) {
+    static boolean returnsWithoutRunning(Definition definition) {
         return definition.whenSucceeded() == WhenSucceeded.REPLAY || definition.whenInProgress() == WhenInProgress.SKIP;
     }
 
