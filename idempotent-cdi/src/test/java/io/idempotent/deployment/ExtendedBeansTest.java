@@ -15,12 +15,14 @@ import io.idempotent.Idempotent;
 import io.idempotent.spi.Attempts;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.LogBook;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A bean that extends a bean inherits its operation. */
+@Tag("deferred")
 class ExtendedBeansTest {
     @Test
     void beansThatAreBothInUse_failDeployment() {

@@ -20,6 +20,7 @@ import jakarta.inject.Qualifier;
 
 import io.idempotent.Idempotent;
 import io.idempotent.testing.Application;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 /** An event, a template and a decorator's delegate can bring a call to an idempotent method past its interceptors. */
+@Tag("deferred")
 class IndirectCallsTest {
     private static final String PLACE = "IDEMPOTENT-151 " + IndirectCallsTest.class.getName() + "$";
 

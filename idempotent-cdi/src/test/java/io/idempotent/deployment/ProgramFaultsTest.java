@@ -38,12 +38,14 @@ import io.idempotent.deployment.WrongPrograms.UnsupportedResults;
 import io.idempotent.deployment.WrongPrograms.Volatile;
 import io.idempotent.deployment.WrongPrograms.WrongDuration;
 import io.idempotent.testing.Application;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A wrong program does not deploy, and gets its remedy: each message whole. */
+@Tag("deferred")
 class ProgramFaultsTest {
     private static final String PLACE = WrongPrograms.class.getName() + "$";
 

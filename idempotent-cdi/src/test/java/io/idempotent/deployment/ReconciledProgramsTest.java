@@ -14,11 +14,13 @@ import io.idempotent.deployment.ReconciledPrograms.Forgetting;
 import io.idempotent.deployment.ReconciledPrograms.OfAnother;
 import io.idempotent.deployment.ReconciledPrograms.Second;
 import io.idempotent.testing.Application;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What is wrong with a program that asks for a reconciler: each message whole. */
+@Tag("deferred")
 class ReconciledProgramsTest {
     private static final Map<String, String> DATABASE = Map.of("idempotent.datasource", "default");
     private static final String BEAN =

@@ -29,6 +29,7 @@ import io.idempotent.testing.Application;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.TestDatabase;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Wrong settings are rejected at the start, all at once, each by its name. */
+@Tag("deferred")
 class SettingsFaultsTest {
     private static final String NOTATIONS = ", with a unit (ms, s, m, h, d) or in ISO-8601";
     private static final String NO_STORE =

@@ -21,11 +21,13 @@ import jakarta.inject.Singleton;
 
 import io.idempotent.Idempotent;
 import io.idempotent.testing.Application;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Calls that would bypass the interceptors fail deployment; intercepted ones deploy. */
+@Tag("deferred")
 class UninterceptedCallsTest {
     private static final String PLACE = UninterceptedCallsTest.class.getName() + "$";
 

@@ -21,8 +21,9 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
 
 /**
  * Runs a test class once on each of these databases, which a field with {@code @Parameter} gets. If the property
- * {@code tests.tier} is {@code fast}, as in {@code mvn verify}, the class runs only on those of {@link #fast}. A run for
- * {@link MySql} or {@code -Djdbc.url} leaves the other databases out.
+ * {@code tests.tier} is {@code fast}, as in {@code mvn verify}, the class runs only on those of {@link #fast}. So does a
+ * class with the tag {@code deferred} in the tier {@code smoke}. A run for {@link MySql} or {@code -Djdbc.url} leaves the
+ * other databases out.
  */
 @ParameterizedClass(name = "{0}", allowZeroInvocations = true)
 @ArgumentsSource(OnDatabases.Wanted.class)
@@ -37,7 +38,7 @@ public @interface OnDatabases {
 
     /** The databases that this run is for. */
     final class Wanted implements ArgumentsProvider, AnnotationConsumer<OnDatabases> {
-        private static final boolean IS_FAST = "fast".equals(System.getProperty("tests.tier"));
+        private static final String TIER = System.getProperty("tests.tier", "");
 
         private TestDatabase[] all = {};
         private List<TestDatabase> fast = List.of();
@@ -51,9 +52,11 @@ public @interface OnDatabases {
         @Override
         public Stream<? extends Arguments> provideArguments(
                 ParameterDeclarations parameters, ExtensionContext context) {
+            boolean isFast = TIER.equals("fast")
+                    || (TIER.equals("smoke") && context.getTags().contains("deferred"));
             return Arrays.stream(all)
                     .filter(TestDatabase::isWanted)
-                    .filter(database -> !IS_FAST || fast.contains(database))
+                    .filter(database -> !isFast || fast.contains(database))
                     .map(Arguments::of);
         }
     }

@@ -11,11 +11,13 @@ import io.idempotent.jaxrs.fixtures.AsyncResource;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.jaxrs.internal.request.KeyHeader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** However this module is registered, one request has one attempt. */
+@Tag("deferred")
 class RegistrationTest {
 
     private static HttpResponse<byte[]> sent(RunningServer server) throws Exception {

@@ -32,6 +32,7 @@ import io.idempotent.calls.Receipt;
 import io.idempotent.calls.Steps;
 import io.idempotent.calls.StoreKind;
 import io.idempotent.testing.OtherThread;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -49,6 +50,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @ParameterizedClass
 @EnumSource(StoreKind.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("deferred")
 class ProgrammaticCallsTest {
     @Parameter
     StoreKind store;

@@ -29,6 +29,7 @@ import io.idempotent.testing.Application;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.TestDatabase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.entry;
 
 /** Which keys a record stores, and which of them operators see. */
+@Tag("deferred")
 class KeysInRecordsTest {
     private static final String ORDER = "order-of-ann";
 

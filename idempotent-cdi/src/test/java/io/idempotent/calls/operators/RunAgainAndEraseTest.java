@@ -26,6 +26,7 @@ import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -38,6 +39,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Operators let a finished call run again, or erase its record, in the database and in Redis. */
 @OnDatabases
+@Tag("deferred")
 class RunAgainAndEraseTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -29,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Our client against our server, and against one that only listens. */
+@Tag("deferred")
 class OutgoingKeyTest extends AbstractHttpTest {
 
     @Test

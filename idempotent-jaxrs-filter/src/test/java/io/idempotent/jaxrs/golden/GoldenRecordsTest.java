@@ -47,6 +47,7 @@ class GoldenRecordsTest {
         recordsOfARelease_areReplayed(release, store);
     }
 
+    @Tag("deferred")
     @Test
     void recordsOfTheLastRelease_areReplayed() throws Exception {
         recordsOfARelease_areReplayed("9ed35838-encrypted", Store.H2);

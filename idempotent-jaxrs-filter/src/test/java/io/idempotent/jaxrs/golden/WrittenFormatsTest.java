@@ -16,6 +16,7 @@ import jakarta.json.JsonObject;
 import io.idempotent.jaxrs.fixtures.GoldenServer;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * During a rolling upgrade nodes of the last release read what this version writes. So the same requests must leave the same
  * digests, fingerprints and formats as they did then, even if this version could read both.
  */
+@Tag("deferred")
 class WrittenFormatsTest {
     private static final String LAST_RELEASE = "d084b77d";
     private static final Path DIRECTORY = Store.H2.directory(LAST_RELEASE);

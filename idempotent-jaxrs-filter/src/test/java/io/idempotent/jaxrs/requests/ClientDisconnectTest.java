@@ -25,6 +25,7 @@ import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * of a success, of an exception and of a rejection, or where another filter aborts. The attempt always ends, the effect
  * is there once, and the next request gets the right response.
  */
+@Tag("deferred")
 class ClientDisconnectTest extends AbstractHttpTest {
     private static final Duration BOUND = Duration.ofSeconds(20);
 

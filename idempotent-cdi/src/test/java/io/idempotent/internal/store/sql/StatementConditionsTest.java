@@ -37,7 +37,6 @@ import io.idempotent.spi.Renewal;
 import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
 import io.idempotent.testing.OnDatabases;
-import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,8 +51,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Every statement that changes a row must recheck the state that was read before. Each test changes the row between the
  * read and the write, or sends the statement for a row that it must not change.
  */
-@OnDatabases(fast = {TestDatabase.H2, TestDatabase.POSTGRESQL})
+@OnDatabases
 @Tag("smoke")
+@Tag("slow")
 class StatementConditionsTest extends AbstractSqlTest {
 
     @BeforeEach

@@ -22,6 +22,7 @@ import jakarta.ws.rs.core.MediaType;
 import io.idempotent.jaxrs.fixtures.Entities;
 import io.idempotent.spi.Bytes;
 import io.idempotent.testing.Release;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.idempotent.jaxrs.internal.released.Internals.call;
@@ -31,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Stored fingerprints and responses depend on these functions, so they must give the results of the released 1.4.0 jar
  * for any input. {@code -Dfuzz.seed} chooses other inputs.
  */
+@Tag("deferred")
 class SameAsReleasedTest {
     private static final int CASES = 3_000;
 

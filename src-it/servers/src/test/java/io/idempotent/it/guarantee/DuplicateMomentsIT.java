@@ -61,6 +61,8 @@ class DuplicateMomentsIT {
     private record Installation(Deployment deployment, String url, List<Case> cases) {}
 
     @Test
+    @Tag("slow")
+    @Tag("smoke")
     void sampleOnPayara() throws SQLException {
         try (ServerProcess server =
                 new PayaraMicroServer("Payara Micro 6 moments sample", "payara-micro", Jdk.from(17))) {

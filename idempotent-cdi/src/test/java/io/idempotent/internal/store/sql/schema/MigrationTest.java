@@ -49,6 +49,7 @@ import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -58,6 +59,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Each test begins with the tables of migration 1, which both earlier releases have. */
 @OnDatabases
+@Tag("deferred")
 class MigrationTest extends AbstractSqlTest {
     private static final int MAX_RESULT = 1_048_576;
     private static final Completion DONE =
