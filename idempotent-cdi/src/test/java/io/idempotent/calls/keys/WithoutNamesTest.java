@@ -19,6 +19,7 @@ import io.idempotent.testing.Application;
 import io.idempotent.testing.Jars;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A program that was compiled without the names of its parameters: no two calls may get one key from that. */
+@Tag("deferred")
 class WithoutNamesTest {
     private static final Map<String, String> MEMORY = Map.of("idempotent.store", "memory");
     private static final String BEAN = """
@@ -89,7 +91,9 @@ class WithoutNamesTest {
                 .hasMessage(
                         "IDEMPOTENT-162 nameless.ByName: the class was compiled without parameter names, which #{...}"
                                 + " needs: compile it with -parameters (Maven:"
-                                + " <maven.compiler.parameters>true</maven.compiler.parameters>), or mark parameters"
+                                + " <maven.compiler.parameters>true</maven.compiler.parameters>, then mvn clean."
+                                + " Maven 3.8's default maven-compiler-plugin ignores that property, so also"
+                                + " declare that plugin with a current version, such as 3.15.0), or mark parameters"
                                 + " with @IdempotencyKey");
     }
 

@@ -407,7 +407,9 @@ public final class KeyCompiler {
                                 ? "compile it with -java-parameters (kotlin-maven-plugin:"
                                         + " <javaParameters>true</javaParameters>; Gradle: compilerOptions.javaParameters)"
                                 : "compile it with -parameters"
-                                        + " (Maven: <maven.compiler.parameters>true</maven.compiler.parameters>)")
+                                        + " (Maven: <maven.compiler.parameters>true</maven.compiler.parameters>, then mvn clean."
+                                        + " Maven 3.8's default maven-compiler-plugin ignores that property, so also"
+                                        + " declare that plugin with a current version, such as 3.15.0)")
                         + ", or mark parameters with @IdempotencyKey");
         if (!problems.contains(problem)) {
             problems.add(problem);
