@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +27,9 @@ final class TableChecksums {
     private final Set<String> ignored;
     private final Set<String> databases = new HashSet<>();
     private final Map<Table, Long> checksums = new LinkedHashMap<>();
+
+    /** The reasons why tables or datasources cannot be read, by their names. */
+    private final Map<String, String> unreadable = new TreeMap<>();
 
     private record Table(String database, @Nullable String schema, String name) {
         String qualify(String quote) {
@@ -81,7 +85,18 @@ final class TableChecksums {
         }
         try {
             for (Table table : listTables(connection)) {
-                checksums.put(table, readChecksum(connection, table));
+                try {
+                    checksums.put(table, readChecksum(connection, table));
+                } catch (SQLException failure) {
+                    addUnreadable(table.toString(), failure);
+                    // After an error, PostgreSQL rejects all further statements of the transaction. If that is not
+                    // ours to roll back, the remaining tables would be named wrongly.
+                    if (wasAutoCommit) {
+                        connection.rollback();
+                    } else {
+                        requireAllReadable();
+                    }
+                }
             }
         } finally {
             if (wasAutoCommit) {
@@ -146,17 +161,24 @@ final class TableChecksums {
             try (ResultSet rows = statement.executeQuery(query)) {
                 return RowHashes.sum(rows);
             }
-        } catch (SQLException failure) {
-            throw reportUnreadable(table.toString(), failure);
         }
     }
 
     /** Leaves out the failure's message, which can quote a value. */
-    static UntestableCallError reportUnreadable(String name, Exception failure) {
+    void addUnreadable(String name, Exception failure) {
         String reason = failure instanceof SQLException error
                 ? "SQLState " + error.getSQLState()
                 : failure.getClass().getName();
-        return new UntestableCallError(name + " cannot be read (" + reason + "). If the call does not write there, pass"
-                + " Set.of(\"" + name + "\") as the first argument.");
+        unreadable.put(name, reason);
+    }
+
+    void requireAllReadable() {
+        if (!unreadable.isEmpty()) {
+            String reasons = unreadable.entrySet().stream()
+                    .map(each -> each.getKey() + " cannot be read (" + each.getValue() + "). ")
+                    .collect(Collectors.joining());
+            throw new UntestableCallError(reasons + "If the call does not write there, pass Set.of(\""
+                    + String.join("\", \"", unreadable.keySet()) + "\") as the first argument.");
+        }
     }
 }

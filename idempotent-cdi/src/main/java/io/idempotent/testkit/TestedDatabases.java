@@ -68,6 +68,7 @@ final class TestedDatabases {
                 readBean(bean, tables);
             }
         }
+        tables.requireAllReadable();
         if (!tables.hasDatabase()) {
             throw new UntestableCallError("there is no database whose tables could be compared. Set"
                     + " idempotent.datasource for this test, or use Deliveries.assertOnce.");
@@ -85,7 +86,7 @@ final class TestedDatabases {
         try (Connection connection = handle.get().getConnection()) {
             tables.addIfNew(connection);
         } catch (SQLException | RuntimeException failure) {
-            throw TableChecksums.reportUnreadable(name, failure);
+            tables.addUnreadable(name, failure);
         }
     }
 

@@ -123,7 +123,7 @@ class RetriesTest {
     @EnumSource
     void writeInTheTransaction_passes_andARemoteCallIsFound(Route route) throws Exception {
         Retries.assertSafe(() -> call(route, "correct", this::sell), this::countSales);
-        assertFinds(() -> call(route, KEY, charges::incrementAndGet), charges::get, "Count 1 grew by", "child key");
+        assertFinds(() -> call(route, KEY, charges::incrementAndGet), charges::get, "Count 1 grew by", "divide the count", "child key");
     }
 
     @ParameterizedTest
@@ -238,7 +238,7 @@ class RetriesTest {
     @Test
     void reconciler_mustRepeatTheWrites() throws Exception {
         Retries.assertSafe(() -> shop.charge("correct", charges::incrementAndGet), charges::get);
-        assertFinds(() -> shop.charge(KEY, this::sell), this::countSales, "Count 1 grew by 0");
+        assertFinds(() -> shop.charge(KEY, this::sell), this::countSales, "Count 1 grew by 0", "cached entity");
     }
 
     @Test
