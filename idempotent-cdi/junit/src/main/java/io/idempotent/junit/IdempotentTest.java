@@ -24,6 +24,10 @@ import org.junit.jupiter.api.parallel.Isolated;
  * <p>Bean Validation checks entities and the methods of beans, as on a server. The setting
  * {@code idempotent-junit.validation=false} turns that off.
  *
+ * <p>The setting {@code idempotent-junit.ejbs=true} also runs the session beans of the project and of its jars, with
+ * their transactions. The setting {@code idempotent-junit.jpa=eclipselink} opens the persistence units with the
+ * project's EclipseLink instead of Hibernate.
+ *
  * <p>Under {@code @TestInstance(PER_CLASS)}, the tests of a class share their beans and their database. A subclass or
  * a {@code @Nested} class inherits this annotation, and can add to it with one of its own.
  */

@@ -57,7 +57,7 @@ class BeansTest {
     void whatOnlyAServerHas_failsWhenItIsUsed(Instance<Archive> ejb) {
         assertThatThrownBy(desk.messages::createProducer).hasMessageContainingAll("Desk.messages", "@Produces");
         assertThatThrownBy(desk.topic::getTopicName).hasMessageContaining("Desk.topic");
-        assertThatThrownBy(desk.archive::store).hasMessageContaining("Desk.archive");
+        assertThatThrownBy(desk.archive::store).hasMessageContainingAll("Desk.archive", "idempotent-junit.ejbs=true");
         assertThat(ejb.isResolvable()).isFalse();
     }
 

@@ -2,30 +2,18 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.junit;
 
-import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 
 import io.idempotent.testing.Page;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
-import org.junit.platform.launcher.core.LauncherConfig;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
 
@@ -33,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Compiles and launches the tests of the guide, and tests with mistakes. */
 @Tag("slow")
-class UserProjectTest {
+class UserProjectTest extends AbstractProjectTest {
     private static final String RUNTIME =
             "@java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy.RUNTIME)";
     private static final String LIMITS = """
@@ -75,11 +63,6 @@ class UserProjectTest {
             }
             """;
 
-    @TempDir
-    Path folder;
-
-    private final List<URL> jars = new ArrayList<>();
-
     @Test
     void guide_passes() throws Exception {
         Page.compiled(
@@ -99,6 +82,8 @@ class UserProjectTest {
             name=value            | (settings = "lease")               | @Test void run() {}
             not on the class path | (scripts = "absent.sql")           | @Test void run() {}
             IDEMPOTENT-201        | (settings = "idempotent.lease=30") | @Test void run() {}
+            true or false         | (settings = "idempotent-junit.ejbs=ture") | @Test void run() {}
+            eclipselink or        | (settings = "idempotent-junit.jpa=toplink") | @Test void run() {}
             WELD-001408           | () | @jakarta.inject.Inject Runnable absent; @Test void run() {}
             remove the @WeldSetup | () | @WeldSetup Object weld = WeldInitiator.ofTestPackage(); @Test void run() {}
             a transaction open    | () | @Test void run(UserTransaction open) throws Exception { open.begin(); }
@@ -130,8 +115,8 @@ class UserProjectTest {
     @Test
     void limit_isNamedWithItsCure_andFailsNoTestThatPasses() throws Exception {
         Map<String, String> cures = Map.of(
-                "EjbField", "Move the logic into a CDI bean",
-                "EjbParameter", "Move the logic into a CDI bean",
+                "EjbField", "idempotent-junit.ejbs=true",
+                "EjbParameter", "idempotent-junit.ejbs=true",
                 "EjbAnnotation", "leaves the @EJB fields of a test null",
                 "QuarkusConstructor", "constructor that lacks @Inject. Add @Inject",
                 "QuarkusSingleton", "List the class in 'include'",
@@ -270,39 +255,5 @@ class UserProjectTest {
                 .extracting(Failure::getException)
                 .singleElement()
                 .satisfies(failure -> assertThat(failure).hasMessageContaining("versions conflict: logs-1.0.jar."));
-    }
-
-    private void moveToJar(String file, String name, String... emptyFiles) throws IOException {
-        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(folder.resolve(name)))) {
-            jar.putNextEntry(new JarEntry(file));
-            Files.copy(folder.resolve(file), jar);
-            for (String empty : emptyFiles) {
-                jar.putNextEntry(new JarEntry(empty));
-            }
-        }
-        Files.delete(folder.resolve(file));
-        jars.add(folder.resolve(name).toUri().toURL());
-    }
-
-    private Path source(String name, String text) throws IOException {
-        return Files.writeString(folder.resolve(name + ".java"), text);
-    }
-
-    private TestExecutionSummary launch(String... classes) throws IOException {
-        ClassLoader tests = Thread.currentThread().getContextClassLoader();
-        try (URLClassLoader project = new URLClassLoader(
-                Stream.concat(Stream.of(folder.toUri().toURL()), jars.stream()).toArray(URL[]::new), tests)) {
-            Thread.currentThread().setContextClassLoader(project);
-            var request = LauncherDiscoveryRequestBuilder.request()
-                    .selectors(Stream.of(classes)
-                            .map(DiscoverySelectors::selectClass)
-                            .toList());
-            var config = LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false);
-            var listener = new SummaryGeneratingListener();
-            LauncherFactory.create(config.build()).execute(request.build(), listener);
-            return listener.getSummary();
-        } finally {
-            Thread.currentThread().setContextClassLoader(tests);
-        }
     }
 }

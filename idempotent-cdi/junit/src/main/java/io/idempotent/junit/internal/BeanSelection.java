@@ -3,6 +3,7 @@
 package io.idempotent.junit.internal;
 
 import java.lang.annotation.Annotation;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 
 import jakarta.annotation.Priority;
 import jakarta.decorator.Decorator;
+import jakarta.ejb.EJB;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.NormalScope;
 import jakarta.enterprise.event.Observes;
@@ -20,7 +22,6 @@ import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
-import jakarta.enterprise.util.AnnotationLiteral;
 import jakarta.interceptor.Interceptor;
 
 import io.idempotent.junit.IdempotentTest;
@@ -36,31 +37,40 @@ class BeanSelection implements Extension {
             Set.of(Dependent.class, Interceptor.class, Decorator.class, Alternative.class);
     private static final Pattern EJB = Pattern.compile("jakarta\\.ejb\\.(Stateless|Stateful|Singleton|MessageDriven)");
 
+    /** A test's alternative replaces those of the application, but not the test's database. */
+    private static final int HIGH_PRIORITY = Integer.MAX_VALUE - 1;
+
     private final Declaration test;
+    private final boolean runsEjbs;
     private final List<Class<?>> included;
     private final List<Class<?>> excluded;
     private final List<Class<?>> candidates;
+    private final Set<Class<?>> foundByServer;
     private final Set<Class<?>> seen = ConcurrentHashMap.newKeySet();
-
-    /** A test's alternative replaces those of the application, but not the test's database. */
-    private static final class HighPriority extends AnnotationLiteral<Priority> implements Priority {
-        @Override
-        public int value() {
-            return Integer.MAX_VALUE - 1;
-        }
-    }
 
     BeanSelection(Declaration test) {
         this.test = test;
         this.included = test.all(IdempotentTest::include);
         this.excluded = test.all(IdempotentTest::exclude);
+        this.runsEjbs = KitOptions.read(test).runsEjbs();
+        this.foundByServer = runsEjbs ? findAsServer() : Set.of();
         this.candidates = Stream.concat(
                         ProjectClasses.all().stream()
                                 .filter(type -> !type.getPackageName().equals(BeanSelection.class.getPackageName()))
                                 .filter(type -> isAnnotated(type) || isEjb(type)),
-                        included.stream())
+                        Stream.concat(included.stream(), foundByServer.stream()))
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the beans that a server discovers, and that Weld SE may miss. */
+    private static Set<Class<?>> findAsServer() {
+        Set<Class<?>> found = new LinkedHashSet<>();
+        ProjectClasses.all().stream().filter(BeanSelection::isEjb).forEach(found::add);
+        EjbJars.findBeans().forEach(found::add);
+        EjbJarXml.findAll().stream().flatMap(EjbJarXml::findSessionBeans).forEach(found::add);
+        WebBeansXml.findBeans().forEach(found::add);
+        return found;
     }
 
     List<Class<?>> selected() {
@@ -74,19 +84,19 @@ class BeanSelection implements Extension {
     /** Weld finds the annotated classes beside a {@code beans.xml} by itself. */
     void add(@Observes BeforeBeanDiscovery types) {
         selected().stream()
-                .filter(type -> isOfTest(type) || !ProjectClasses.hasBeansXml(type))
+                .filter(type -> isAlwaysAdded(type) || !ProjectClasses.hasBeansXml(type))
                 .forEach(type -> types.addAnnotatedType(type, type.getName()));
     }
 
     void adjust(@Observes ProcessAnnotatedType<?> found) {
         Class<?> type = found.getAnnotatedType().getJavaClass();
-        boolean isFoundTwice = isOfTest(type) && !seen.add(type);
+        boolean isFoundTwice = isAlwaysAdded(type) && !seen.add(type);
         if (isLeftOut(type) || isFoundTwice) {
             found.veto();
         } else if (isOfTest(type)
                 && type.isAnnotationPresent(Alternative.class)
                 && !type.isAnnotationPresent(Priority.class)) {
-            found.configureAnnotatedType().add(new HighPriority());
+            found.configureAnnotatedType().add(new PriorityLiteral(HIGH_PRIORITY));
         }
     }
 
@@ -97,23 +107,35 @@ class BeanSelection implements Extension {
 
     private List<Class<?>> ejbs() {
         return Stream.concat(candidates.stream(), ProjectClasses.inModuleJars())
-                .filter(type -> isEjb(type) && !excluded.contains(type))
+                .filter(type -> cannotRun(type) && !excluded.contains(type))
                 .filter(type -> included.contains(type) || !isOfOtherTest(type))
                 .distinct()
                 .toList();
     }
 
-    private boolean isOfTest(Class<?> type) {
+    private boolean isAlwaysAdded(Class<?> type) {
+        return isOfTest(type) || foundByServer.contains(type);
+    }
+
+    boolean isOfTest(Class<?> type) {
         return included.contains(type) || test.classes().contains(type.getEnclosingClass());
     }
 
-    boolean isEjbView(Class<?> type) {
-        return isEjb(type) || candidates.stream().filter(type::isAssignableFrom).anyMatch(BeanSelection::isEjb);
+    /** Returns whether Weld could reject an injection point of this type, although a server satisfies it with an EJB. */
+    boolean needsDeferredInjection(Class<?> type) {
+        return Stream.concat(Stream.of(type), candidates.stream().filter(type::isAssignableFrom))
+                .filter(BeanSelection::isEjb)
+                // Weld would not let a session-scoped bean inject a stateful bean that is not serializable.
+                .anyMatch(ejb -> isLeftOut(ejb) || Limits.has(ejb, "jakarta.ejb.Stateful"));
     }
 
-    /** An EJB would run without its transaction. */
     private boolean isLeftOut(Class<?> type) {
-        return excluded.contains(type) || isEjb(type) || (!included.contains(type) && isOfOtherTest(type));
+        return excluded.contains(type) || cannotRun(type) || (!included.contains(type) && isOfOtherTest(type));
+    }
+
+    /** As a plain CDI bean, an EJB would run without its transaction. */
+    private boolean cannotRun(Class<?> type) {
+        return runsEjbs ? Limits.has(type, "jakarta.ejb.MessageDriven") : isEjb(type);
     }
 
     private boolean isOfOtherTest(Class<?> type) {

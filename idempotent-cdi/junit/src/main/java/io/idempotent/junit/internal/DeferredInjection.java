@@ -36,27 +36,29 @@ class DeferredInjection implements Extension {
 
     private final ServerResources resources;
     private final Predicate<Class<?>> isEjb;
+    private final KitOptions options;
     private final Map<Annotated, InjectionPoint> originals = new ConcurrentHashMap<>();
 
     @Qualifier
     @Retention(RetentionPolicy.RUNTIME)
     @interface Deferred {}
 
-    DeferredInjection(ServerResources resources, Predicate<Class<?>> isEjb) {
+    DeferredInjection(ServerResources resources, Predicate<Class<?>> isEjb, KitOptions options) {
         this.resources = resources;
         this.isEjb = isEjb;
+        this.options = options;
     }
 
-    /** Weld SE would leave these fields null. */
+    /** Weld SE would leave these fields null. If session beans run, {@link EjbReferences} fills them instead. */
     void injectEjbFields(@Observes ProcessAnnotatedType<?> found) {
-        if (found.getAnnotatedType().getFields().stream().anyMatch(DeferredInjection::isEjbReference)) {
+        if (!options.runsEjbs() && found.getAnnotatedType().getFields().stream().anyMatch(DeferredInjection::isEjbReference)) {
             found.configureAnnotatedType()
                     .filterFields(DeferredInjection::isEjbReference)
                     .forEach(field -> field.add(InjectLiteral.INSTANCE));
         }
     }
 
-    private static boolean isEjbReference(Annotated field) {
+    static boolean isEjbReference(Annotated field) {
         return !field.isAnnotationPresent(Produces.class)
                 && names(field.getAnnotations()).anyMatch("jakarta.ejb.EJB"::equals);
     }

@@ -23,10 +23,13 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 final class H2Database {
     private static final int CONNECTIONS = 200;
 
+    /** H2 reserves these words, which mappings for other databases use as names of tables and columns. */
+    private static final String USUAL_NAMES = ";NON_KEYWORDS=USER,KEY,VALUE,YEAR,MONTH,DAY,HOUR,MINUTE,SECOND";
+
     private final AgroalDataSource pool;
 
-    H2Database() {
-        String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+    H2Database(KitOptions options) {
+        String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1" + (options.isDefault() ? "" : USUAL_NAMES);
         try {
             pool = AgroalDataSource.from(new AgroalDataSourceConfigurationSupplier()
                     .connectionPoolConfiguration(settings -> settings.maxSize(CONNECTIONS)

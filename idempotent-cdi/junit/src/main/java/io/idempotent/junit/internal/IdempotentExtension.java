@@ -68,7 +68,7 @@ public final class IdempotentExtension extends WeldJunit5Extension
         try {
             running(context).ifPresentOrElse(shared -> join(shared, context), () -> startWeld.accept(context));
         } catch (RuntimeException | Error failure) {
-            if (Limits.explain(failure, context) instanceof RuntimeException explained) {
+            if (explain(failure, context) instanceof RuntimeException explained) {
                 throw explained;
             }
             throw failure;
@@ -77,22 +77,27 @@ public final class IdempotentExtension extends WeldJunit5Extension
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw Limits.explain(failure, context);
+        throw explain(failure, context);
     }
 
     @Override
     public void handleBeforeAllMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw Limits.explain(failure, context);
+        throw explain(failure, context);
     }
 
     @Override
     public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw Limits.explain(failure, context);
+        throw explain(failure, context);
     }
 
     @Override
     public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw Limits.explain(failure, context);
+        throw explain(failure, context);
+    }
+
+    private static Throwable explain(Throwable failure, ExtensionContext context) {
+        List<String> uses = running(context).map(own -> own.server().drainUnsupportedUses()).orElse(List.of());
+        return Limits.explain(failure, context, uses);
     }
 
     /** Weld's extension would start a second container for a class that is nested in one with PER_CLASS. */
@@ -142,7 +147,11 @@ public final class IdempotentExtension extends WeldJunit5Extension
     @Override
     public void afterEach(ExtensionContext context) {
         boolean wasOpen = Transactions.rollBackIfOpen();
-        stop(context, super::afterEach);
+        try {
+            running(context).ifPresent(own -> own.server().finishTest());
+        } finally {
+            stop(context, super::afterEach);
+        }
         if (wasOpen) {
             throw new IllegalStateException("The test left a transaction open; commit it or roll it back");
         }

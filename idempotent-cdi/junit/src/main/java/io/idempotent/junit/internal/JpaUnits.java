@@ -18,24 +18,39 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 
 import org.hibernate.jpa.HibernatePersistenceProvider;
 
-/** Runs the application's persistence units with Hibernate on the test's database. It is thread-safe. */
+/** Runs the application's persistence units on the test's database. It is thread-safe. */
 final class JpaUnits {
     private static final Set<String> NEED_TRANSACTION = Set.of("persist", "merge", "remove", "refresh");
 
+    private static final String HIBERNATE_DDL = "hibernate.hbm2ddl.auto";
     private static final String SCANNERS = "META-INF/services/org.hibernate.boot.archive.scan.spi.ScannerFactory";
 
     private final DataSource database;
     private final Optional<Object> validatorFactory;
+    private final KitOptions options;
     private final Map<String, UnitDescriptor> units = UnitDescriptor.all();
     private final Map<String, EntityManagerFactory> factories = new ConcurrentHashMap<>();
 
-    JpaUnits(DataSource database, Optional<Object> validatorFactory) {
+    JpaUnits(DataSource database, Optional<Object> validatorFactory, KitOptions options) {
         this.database = database;
         this.validatorFactory = validatorFactory;
+        this.options = options;
     }
 
     void openAll() {
         units.keySet().forEach(this::factory);
+    }
+
+    void openThoseThatCreateTables() {
+        units.values().stream()
+                .filter(unit -> createsTables(unit) || "update".equals(unit.properties().get(HIBERNATE_DDL)))
+                .map(UnitDescriptor::name)
+                .forEach(this::factory);
+    }
+
+    private boolean createsTables(UnitDescriptor unit) {
+        return unit.asksToCreate(UnitDescriptor.SCHEMA_ACTION)
+                || unit.asksToCreate(options.usesEclipseLink() ? EclipseLinkUnits.DDL_GENERATION : HIBERNATE_DDL);
     }
 
     /** The empty name stands for the only unit. */
@@ -52,22 +67,31 @@ final class JpaUnits {
     }
 
     private EntityManagerFactory open(UnitDescriptor unit) {
-        Map<String, Object> overrides = new HashMap<>();
+        Map<String, Object> services = new HashMap<>();
+        services.put("jakarta.persistence.bean.manager", CDI.current().getBeanManager());
+        validatorFactory.ifPresentOrElse(
+                factory -> services.put("jakarta.persistence.validation.factory", factory),
+                () -> services.put("jakarta.persistence.validation.mode", "NONE"));
+        return options.usesEclipseLink() ? EclipseLinkUnits.open(unit, database, services) : openWithHibernate(unit, services);
+    }
+
+    private EntityManagerFactory openWithHibernate(UnitDescriptor unit, Map<String, Object> services) {
+        Map<String, Object> overrides = new HashMap<>(services);
         overrides.put("jakarta.persistence.provider", HibernatePersistenceProvider.class.getName());
         overrides.put("jakarta.persistence.transactionType", unit.isJta() ? "JTA" : "RESOURCE_LOCAL");
         overrides.put(
                 unit.isJta() ? "jakarta.persistence.jtaDataSource" : "jakarta.persistence.nonJtaDataSource", database);
-        overrides.put("jakarta.persistence.bean.manager", CDI.current().getBeanManager());
         overrides.put("hibernate.transaction.jta.platform", "JBossTS");
         overrides.put("hibernate.dialect", "");
-        validatorFactory.ifPresentOrElse(
-                factory -> overrides.put("jakarta.persistence.validation.factory", factory),
-                () -> overrides.put("jakarta.persistence.validation.mode", "NONE"));
+        if (!createsTables(unit)) {
+            overrides.put(UnitDescriptor.SCHEMA_ACTION, "update");
+        }
+        if (options.runsEjbs() && !unit.findMissingJars().isEmpty()) {
+            UnitInfo info = UnitInfo.of(unit, HibernatePersistenceProvider.class.getName(), database);
+            return new HibernatePersistenceProvider().createContainerEntityManagerFactory(info, overrides);
+        }
         if (!hibernateScans()) {
             overrides.put("hibernate.loaded_classes", unit.unlistedClasses());
-        }
-        if (!unit.createsTables()) {
-            overrides.put(UnitDescriptor.SCHEMA_ACTION, "update");
         }
         return new HibernatePersistenceProvider().createEntityManagerFactory(unit.name(), overrides);
     }
@@ -109,7 +133,7 @@ final class JpaUnits {
     private record Closer(EntityManager entities) implements Synchronization {
         @Override
         public void beforeCompletion() {
-            // Hibernate flushes by itself.
+            // The provider flushes by itself.
         }
 
         @Override

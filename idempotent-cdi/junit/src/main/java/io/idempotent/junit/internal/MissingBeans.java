@@ -17,8 +17,7 @@ import jakarta.inject.Inject;
 /** Explains why a type that Weld could not inject has no bean in a test, although it has one in production. */
 final class MissingBeans {
     static final String NO_EJBS =
-            "It runs no EJBs, whose transactions only a server provides. Move the logic into a CDI"
-                    + " bean and test that, replace the EJB with a bean of the test, or use Arquillian with the test kit.";
+            "It runs session beans only with settings = \"" + KitOptions.EJBS + "=true\". " + Limits.USE_ECLIPSELINK;
 
     /** Weld and JUnit name the type that they cannot inject only in their messages. The group is its simple name. */
     private static final Pattern UNSATISFIED = Pattern.compile(
@@ -27,7 +26,7 @@ final class MissingBeans {
 
     private MissingBeans() {}
 
-    static List<String> explain(List<Throwable> causes, List<Class<?>> tests) {
+    static List<String> explain(List<Throwable> causes, List<Class<?>> tests, boolean runsEjbs) {
         Set<String> names = causes.stream()
                 .flatMap(cause ->
                         UNSATISFIED.matcher(String.valueOf(cause.getMessage())).results())
@@ -36,10 +35,10 @@ final class MissingBeans {
         if (names.isEmpty()) {
             return List.of();
         }
-        return Stream.concat(ProjectClasses.all().stream(), tests.stream())
+        return Stream.concat(Stream.concat(ProjectClasses.all().stream(), EjbJars.findBeans()), tests.stream())
                 .flatMap(MissingBeans::withDependencies)
                 .distinct()
-                .flatMap(type -> reason(type, names).stream())
+                .flatMap(type -> reason(type, names, runsEjbs).stream())
                 .toList();
     }
 
@@ -55,21 +54,24 @@ final class MissingBeans {
         }
     }
 
-    private static Optional<String> reason(Class<?> type, Set<String> missing) {
+    private static Optional<String> reason(Class<?> type, Set<String> missing, boolean runsEjbs) {
         try {
             return ProjectClasses.withSupertypes(type).map(Class::getSimpleName).anyMatch(missing::contains)
-                    ? reason(type).map(why -> "@IdempotentTest has no bean for " + type.getName() + ". " + why)
+                    ? reason(type, runsEjbs).map(why -> "@IdempotentTest has no bean for " + type.getName() + ". " + why)
                     : Optional.empty();
         } catch (LinkageError incomplete) {
             return Optional.empty();
         }
     }
 
-    private static Optional<String> reason(Class<?> type) {
+    private static Optional<String> reason(Class<?> type, boolean runsEjbs) {
+        if (Limits.has(type, "jakarta.ejb.MessageDriven")) {
+            return Optional.of("It runs no message-driven beans. Test the bean that the listener calls.");
+        }
         if (BeanSelection.isEjb(type)
                 || Limits.has(type, "jakarta.ejb.Local")
                 || Limits.has(type, "jakarta.ejb.Remote")) {
-            return Optional.of(NO_EJBS);
+            return Optional.of(runsEjbs ? "Add the module of its session bean as a dependency, and do not exclude that bean." : NO_EJBS);
         }
         if (Limits.has(type, "jakarta.data.repository.Repository")) {
             return Optional.of(
@@ -84,7 +86,7 @@ final class MissingBeans {
                     + " the bean needs more of Quarkus. In that case: " + Limits.USE_QUARKUS_TEST);
         }
         return BeanSelection.isAnnotated(type)
-                ? Optional.empty()
+                ? Optional.of("If its jar has no META-INF/beans.xml, list the class in 'include'.").filter(any -> !ProjectClasses.all().contains(type))
                 : Optional.of(
                         "Unlike Quarkus, it does not discover a class by @Singleton or @Path alone. List the class"
                                 + " in 'include'.");

@@ -5,6 +5,7 @@ package io.idempotent.junit.internal;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
@@ -28,12 +29,24 @@ final class ProjectClasses {
     static List<Class<?>> all() {
         return KNOWN.computeIfAbsent(
                 Thread.currentThread().getContextClassLoader(),
-                loader -> loader.resources("")
-                        .filter(root -> root.getProtocol().equals("file"))
-                        .flatMap(root -> names(path(root)).stream())
+                loader -> folders()
+                        .flatMap(root -> names(root).stream())
                         .distinct()
-                        .flatMap(name -> load(name, loader))
+                        .flatMap(ProjectClasses::load)
                         .toList());
+    }
+
+    static Stream<Path> folders() {
+        return Thread.currentThread().getContextClassLoader().resources("")
+                .filter(root -> root.getProtocol().equals("file"))
+                .map(ProjectClasses::path);
+    }
+
+    /** A class loader cannot list its jars, but it finds their manifests and descriptors. */
+    static Stream<URI> jars() {
+        return Stream.of(JarFile.MANIFEST_NAME, "META-INF/beans.xml", "META-INF/ejb-jar.xml")
+                .flatMap(ProjectClasses::jarsWith)
+                .distinct();
     }
 
     /** Returns the classes of one folder or jar. It is empty if that is not on this machine's file system. */
@@ -42,7 +55,7 @@ final class ProjectClasses {
             return Stream.empty();
         }
         return names(Path.of(root)).stream()
-                .flatMap(name -> load(name, Thread.currentThread().getContextClassLoader()));
+                .flatMap(ProjectClasses::load);
     }
 
     /** Returns the classes of the jars that have a {@code beans.xml} or an {@code ejb-jar.xml}. */
@@ -84,11 +97,23 @@ final class ProjectClasses {
         return Path.of(URI.create(folder.toString()));
     }
 
+    static URL toUrl(URI file) {
+        try {
+            return file.toURL();
+        } catch (MalformedURLException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    static String toClassName(String file) {
+        return file.substring(0, file.lastIndexOf('.')).replace('/', '.');
+    }
+
     private static List<String> names(Path root) {
         try {
             return files(root).stream()
                     .filter(name -> name.endsWith(".class"))
-                    .map(name -> name.substring(0, name.lastIndexOf('.')).replace('/', '.'))
+                    .map(ProjectClasses::toClassName)
                     .sorted()
                     .toList();
         } catch (IOException unreadable) {
@@ -109,9 +134,9 @@ final class ProjectClasses {
     }
 
     /** As on a server, a class that cannot be loaded is not a bean. */
-    private static Stream<Class<?>> load(String name, ClassLoader loader) {
+    static Stream<Class<?>> load(String name) {
         try {
-            return Stream.of(Class.forName(name, false, loader));
+            return Stream.of(Class.forName(name, false, Thread.currentThread().getContextClassLoader()));
         } catch (ClassNotFoundException | LinkageError incomplete) {
             return Stream.empty();
         }

@@ -5,6 +5,9 @@ package io.idempotent.junit.internal;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import javax.sql.DataSource;
 
 import jakarta.enterprise.inject.Produces;
@@ -22,17 +25,41 @@ import org.jboss.weld.injection.spi.JpaInjectionServices;
 import org.jboss.weld.injection.spi.ResourceInjectionServices;
 import org.jboss.weld.injection.spi.ResourceReferenceFactory;
 import org.jboss.weld.injection.spi.helpers.SimpleResourceReference;
+import org.jspecify.annotations.Nullable;
 
 /** Serves {@code @Resource}, {@code @PersistenceContext} and {@code @PersistenceUnit}. JNDI names are ignored. */
 final class ServerResources implements ResourceInjectionServices, JpaInjectionServices {
     private final JpaUnits units;
+    private final Map<Class<?>, Object> builtIn;
+    private final Function<InjectionPoint, @Nullable Object> placeholders;
 
-    ServerResources(JpaUnits units) {
+    private ServerResources(JpaUnits units, Map<Class<?>, Object> builtIn, Function<InjectionPoint, @Nullable Object> placeholders) {
         this.units = units;
+        this.builtIn = builtIn;
+        this.placeholders = placeholders;
+    }
+
+    static ServerResources withoutEjbs(JpaUnits units, BeanSelection beans) {
+        return new ServerResources(units, Map.of(), point -> {
+            boolean isEjb = DeferredInjection.isEjbReference(point.getAnnotated()) || beans.needsDeferredInjection(rawType(point));
+            String message = describeMissing(point) + (isEjb ? ". " + MissingBeans.NO_EJBS : "");
+            return Proxies.failing(rawType(point), () -> new IllegalStateException(message));
+        });
+    }
+
+    static ServerResources withEjbs(JpaUnits units, SessionBeans beans, EjbResources ofEjbs) {
+        return new ServerResources(units, ofEjbs.listByType(), point -> {
+            // A stand-in inherits the fields of the bean that it replaces, such as a mail session, and must still start.
+            boolean isOfStandIn = Optional.ofNullable(point.getBean()).flatMap(beans::find).filter(SessionBean::isStandIn).isPresent();
+            Class<?> type = rawType(point);
+            return isOfStandIn && !type.isInterface() && !type.isPrimitive()
+                    ? null
+                    : Proxies.failing(type, () -> beans.unsupported().reject(describeMissing(point)));
+        });
     }
 
     /** Returns a bean of the required type if there is one, and otherwise a placeholder that fails when it is used. */
-    Object resolve(InjectionPoint point) {
+    @Nullable Object resolve(InjectionPoint point) {
         BeanManager beans = CDI.current().getBeanManager();
         Class<?> type = rawType(point);
         // A field with @Produces and @Resource cannot be its own source.
@@ -40,26 +67,22 @@ final class ServerResources implements ResourceInjectionServices, JpaInjectionSe
         if (type == DataSource.class) {
             return CDI.current().select(DataSource.class).get();
         }
+        if (builtIn.containsKey(type)) {
+            return builtIn.get(type);
+        }
         if (!isProducer
                 && !beans.getBeans(point.getType(), point.getQualifiers().toArray(Annotation[]::new))
                         .isEmpty()) {
             return beans.getInjectableReference(point, beans.createCreationalContext(null));
         }
-        return placeholder(type, point);
+        return placeholders.apply(point);
     }
 
-    private static Object placeholder(Class<?> type, InjectionPoint point) {
-        String message = point.getMember().getDeclaringClass().getName() + "."
-                + point.getMember().getName()
-                + " needs " + type.getName()
-                + ". @IdempotentTest runs no EJBs, and has no other resources of a server; add a bean or a @Produces method of"
+    private static String describeMissing(InjectionPoint point) {
+        return point.getMember().getDeclaringClass().getName() + "." + point.getMember().getName()
+                + " needs " + rawType(point).getName()
+                + ". @IdempotentTest does not have that resource of a server; add a bean or a @Produces method of"
                 + " that type to the test";
-        if (!type.isInterface()) {
-            throw new IllegalStateException(message);
-        }
-        return Proxies.of(type, method -> {
-            throw new IllegalStateException(message);
-        });
     }
 
     static Class<?> rawType(InjectionPoint point) {

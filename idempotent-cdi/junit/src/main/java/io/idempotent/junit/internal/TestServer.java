@@ -5,6 +5,7 @@ package io.idempotent.junit.internal;
 import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 
 import jakarta.enterprise.inject.Produces;
@@ -16,31 +17,35 @@ import io.idempotent.junit.IdempotentTest;
 import io.idempotent.spi.IdempotencyStore;
 import org.jboss.weld.environment.se.ContainerLifecycleObserver;
 import org.jboss.weld.environment.se.Weld;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /** Provides what a server has besides CDI, for one container. */
 final class TestServer {
     private final Deque<Runnable> cleanups = new ArrayDeque<>();
+    private final UnsupportedUses unsupported = new UnsupportedUses();
+    private final AsynchronousCalls asynchronousCalls = new AsynchronousCalls();
 
     void prepare(Declaration test, Weld weld) {
+        KitOptions options = KitOptions.read(test);
         BeanSelection beans = new BeanSelection(test);
         TestSettings settings = new TestSettings(test.settings(), beans.leftOut());
         cleanups.push(settings::close);
-        H2Database database = new H2Database();
+        H2Database database = new H2Database(options);
         cleanups.push(database::close);
         test.all(IdempotentTest::scripts).stream().distinct().forEach(database::run);
         Optional<BeanValidation> validation = settings.enablesValidation() ? validation(beans) : Optional.empty();
         validation.ifPresent(present -> cleanups.push(present::close));
-        JpaUnits units = new JpaUnits(database.source(), validation.map(present -> present.factory()));
+        JpaUnits units = new JpaUnits(database.source(), validation.map(present -> present.factory()), options);
         cleanups.push(units::close);
 
-        ServerResources resources = new ServerResources(units);
+        ServerResources resources = options.runsEjbs() ? addSessionBeans(weld, beans, units) : ServerResources.withoutEjbs(units, beans);
         weld.enableDiscovery()
                 .disableIsolation()
                 .skipShutdownHook()
                 .addServices(new Transactions(), resources)
                 .addExtension(beans)
                 .addExtension(new ServerBeans(database.source(), units))
-                .addExtension(new DeferredInjection(resources, beans::isEjbView));
+                .addExtension(new DeferredInjection(resources, beans::needsDeferredInjection, options));
         // If the project has the provider's own extension, that validates the methods and adds the beans.
         if (!ProjectClasses.exists("org.hibernate.validator.cdi.ValidationExtension")) {
             validation.ifPresent(weld::addExtension);
@@ -51,6 +56,29 @@ final class TestServer {
         } else if (settings.replacesRedis()) {
             weld.addContainerLifecycleObserver(ContainerLifecycleObserver.beforeBeanDiscovery(
                     types -> types.addAnnotatedType(RedisInMemory.class, "redis")));
+        }
+    }
+
+    private ServerResources addSessionBeans(Weld weld, BeanSelection selection, JpaUnits units) {
+        SessionBeans beans = new SessionBeans(selection, unsupported, asynchronousCalls);
+        EjbReferences references = new EjbReferences(beans, selection::isOfTest);
+        EjbResources resources = new EjbResources(beans);
+        weld.addServices(references)
+                .addExtension(new SessionBeanExtension(beans, references, resources, units))
+                .addExtension(new WebBeansXml());
+        return ServerResources.withEjbs(units, beans, resources);
+    }
+
+    List<String> drainUnsupportedUses() {
+        return unsupported.drain();
+    }
+
+    /** Waits for the test's asynchronous calls, and fails the test if it has used something that only a server has. */
+    void finishTest() {
+        asynchronousCalls.awaitAll();
+        List<String> uses = unsupported.drain();
+        if (!uses.isEmpty()) {
+            throw new ExtensionConfigurationException(String.join("\n", uses));
         }
     }
 

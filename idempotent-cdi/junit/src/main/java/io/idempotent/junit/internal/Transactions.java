@@ -11,6 +11,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
+import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 
@@ -39,6 +40,10 @@ final class Transactions implements TransactionServices {
 
     static TransactionSynchronizationRegistry registry() {
         return NARAYANA.getTransactionSynchronizationRegistry();
+    }
+
+    static TransactionManager manager() {
+        return NARAYANA.getTransactionManager();
     }
 
     static NarayanaTransactionIntegration forPool() {

@@ -2,19 +2,17 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.junit.internal;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.lang.annotation.Annotation;
 import java.net.URI;
 import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
 
 import jakarta.persistence.Converter;
 import jakarta.persistence.Embeddable;
@@ -22,19 +20,14 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.MappedSuperclass;
 
 import org.w3c.dom.Element;
-import org.w3c.dom.NodeList;
-import org.xml.sax.SAXException;
 
 /**
  * A unit of a {@code persistence.xml}.
  *
- * @param name its name
- * @param isJta whether it joins JTA transactions, which is a server's default but not Hibernate's
- * @param createsTables whether it asks for schema generation itself, perhaps with scripts
- * @param listed the names of the classes that it lists
- * @param scanned the URLs of the folders and jars whose entities belong to it without being listed
+ * @param xml its element
+ * @param root the URL of the folder or jar that contains the file
  */
-record UnitDescriptor(String name, boolean isJta, boolean createsTables, List<String> listed, List<URI> scanned) {
+record UnitDescriptor(Element xml, URI root) {
     private static final String FILE = "META-INF/persistence.xml";
     private static final List<Class<? extends Annotation>> MANAGED =
             List.of(Entity.class, Embeddable.class, MappedSuperclass.class, Converter.class);
@@ -47,60 +40,81 @@ record UnitDescriptor(String name, boolean isJta, boolean createsTables, List<St
         Thread.currentThread()
                 .getContextClassLoader()
                 .resources(FILE)
-                .flatMap(file -> elements(parse(file), "persistence-unit").map(unit -> of(unit, file)))
+                .flatMap(UnitDescriptor::read)
                 .forEach(unit -> units.putIfAbsent(unit.name(), unit));
         return units;
     }
 
-    private static UnitDescriptor of(Element unit, URL file) {
-        return new UnitDescriptor(
-                unit.getAttribute("name"),
-                !unit.getAttribute("transaction-type").equals("RESOURCE_LOCAL"),
-                elements(unit, "property")
-                        .filter(property ->
-                                Set.of(SCHEMA_ACTION, "hibernate.hbm2ddl.auto").contains(property.getAttribute("name")))
-                        .anyMatch(property -> property.getAttribute("value").contains("create")),
-                texts(unit, "class").toList(),
-                scanned(unit, file));
+    private static Stream<UnitDescriptor> read(URL file) {
+        URI root = URI.create(file.toString().replaceFirst("^jar:", "").replaceFirst("!?/" + FILE + "$", ""));
+        return XmlFiles.parse(file).stream()
+                .flatMap(xml -> XmlFiles.elements(xml, "persistence-unit"))
+                .map(unit -> new UnitDescriptor(unit, root));
     }
 
-    /** Returns the unit's root unless it excludes unlisted classes, and its jar files, which are beside the root. */
-    private static List<URI> scanned(Element unit, URL file) {
-        String root = file.toString().replaceFirst("^jar:", "").replaceFirst("!?/" + FILE + "$", "");
-        boolean excludesUnlisted = texts(unit, "exclude-unlisted-classes").anyMatch(value -> !value.equals("false"));
-        return Stream.concat(
-                        excludesUnlisted ? Stream.empty() : Stream.of(URI.create(root)),
-                        texts(unit, "jar-file").map(jar -> URI.create(root).resolve(jar.replace(" ", "%20"))))
-                .toList();
+    String name() {
+        return xml.getAttribute("name");
+    }
+
+    /** Returns whether the unit joins JTA transactions, which is a server's default but not a provider's. */
+    boolean isJta() {
+        return !xml.getAttribute("transaction-type").equals("RESOURCE_LOCAL");
+    }
+
+    Map<String, String> properties() {
+        Map<String, String> properties = new HashMap<>();
+        XmlFiles.elements(xml, "property").forEach(each -> properties.put(each.getAttribute("name"), each.getAttribute("value")));
+        return properties;
+    }
+
+    /** Returns whether this property of the unit asks for schema generation, perhaps with scripts. */
+    boolean asksToCreate(String property) {
+        return properties().getOrDefault(property, "").contains("create");
+    }
+
+    List<String> texts(String element) {
+        return XmlFiles.texts(xml, element).toList();
     }
 
     /** Returns the entities, converters and other managed classes that a server would add to the listed ones. */
     List<Class<?>> unlistedClasses() {
-        return scanned.stream()
+        List<String> listed = texts("class");
+        boolean excludesUnlisted = texts("exclude-unlisted-classes").stream().anyMatch(value -> !value.equals("false"));
+        return Stream.concat(excludesUnlisted ? Stream.empty() : Stream.of(root), findJarFiles())
                 .flatMap(ProjectClasses::in)
-                .filter(type -> MANAGED.stream().anyMatch(type::isAnnotationPresent))
-                .filter(type -> !listed.contains(type.getName()))
+                .filter(type -> isManaged(type) && !listed.contains(type.getName()))
                 .distinct()
                 .toList();
     }
 
-    private static Stream<String> texts(Element unit, String name) {
-        return elements(unit, name).map(element -> element.getTextContent().strip());
+    /** The path of a {@code <jar-file>} is usually valid only within the packaged application. */
+    List<Path> findMissingJars() {
+        return findJarFiles()
+                .filter(jar -> "file".equals(jar.getScheme()))
+                .map(Path::of)
+                .filter(Files::notExists)
+                .toList();
     }
 
-    private static Element parse(URL file) {
-        try (InputStream xml = file.openStream()) {
-            return DocumentBuilderFactory.newDefaultNSInstance()
-                    .newDocumentBuilder()
-                    .parse(xml)
-                    .getDocumentElement();
-        } catch (IOException | SAXException | ParserConfigurationException unreadable) {
-            throw new IllegalStateException("Cannot read " + file, unreadable);
-        }
+    /** In a test, the other module is a jar on the class path, perhaps with a version in its name, or else a folder. */
+    Stream<Class<?>> findClassesOfMissingJars() {
+        return findMissingJars().stream()
+                .flatMap(missing -> {
+                    String name = Pattern.quote(missing.getFileName().toString().replaceFirst("\\.jar$", ""));
+                    return ProjectClasses.jars()
+                            .filter(jar -> jar.getPath().matches(".*/" + name + "(-\\d[^/]*)?\\.jar"))
+                            .findFirst()
+                            .map(ProjectClasses::in)
+                            .orElseGet(() -> ProjectClasses.all().stream());
+                })
+                .filter(UnitDescriptor::isManaged);
     }
 
-    private static Stream<Element> elements(Element parent, String name) {
-        NodeList found = parent.getElementsByTagNameNS("*", name);
-        return IntStream.range(0, found.getLength()).mapToObj(index -> (Element) found.item(index));
+    private Stream<URI> findJarFiles() {
+        return texts("jar-file").stream().map(jar -> root.resolve(jar.replace(" ", "%20")));
+    }
+
+    private static boolean isManaged(Class<?> type) {
+        return MANAGED.stream().anyMatch(type::isAnnotationPresent);
     }
 }

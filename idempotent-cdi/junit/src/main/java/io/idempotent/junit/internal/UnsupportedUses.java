@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.junit.internal;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Remembers that a test has reached something which only a server has. An exception alone would not fail the test,
+ * because the application may catch it, and an asynchronous method has no caller. It is thread-safe.
+ */
+final class UnsupportedUses {
+    private final Set<String> messages = new LinkedHashSet<>();
+
+    /** Returns the exception to throw at the place of use. */
+    synchronized IllegalStateException reject(String message) {
+        messages.add(message);
+        return new IllegalStateException(message);
+    }
+
+    IllegalStateException rejectFeature(Class<?> bean, String feature) {
+        return reject("@IdempotentTest cannot run " + feature + ", which " + bean.getName() + " needs. Replace that bean"
+                + " with a stand-in, or test inside the server; see docs/start/testing.md#a-key-in-a-header.");
+    }
+
+    /** Returns the messages since the last call of this method. */
+    synchronized List<String> drain() {
+        List<String> drained = List.copyOf(messages);
+        messages.clear();
+        return drained;
+    }
+}

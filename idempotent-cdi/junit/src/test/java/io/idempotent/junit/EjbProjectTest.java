@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.junit;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+
+import io.idempotent.testing.Page;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
+import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Launches projects with session beans, descriptors, further modules and mappings for EclipseLink. */
+@Tag("slow")
+class EjbProjectTest extends AbstractProjectTest {
+    private static final String HEADER = """
+            package shop;
+
+            import io.idempotent.*;
+            import io.idempotent.junit.*;
+            import jakarta.annotation.*;
+            import jakarta.ejb.*;
+            import jakarta.inject.Inject;
+            import jakarta.interceptor.*;
+            import jakarta.persistence.*;
+            import java.lang.annotation.*;
+            import java.util.concurrent.*;
+            import org.junit.jupiter.api.*;
+
+            @IdempotentTest(settings = "idempotent-junit.ejbs=true") abstract class WithEjbs {}
+            """;
+
+    /** One test calls the bean {@code Till} and hides its failure. The other one calls another bean. */
+    private static final String CALLERS = """
+            @Stateless class Other { public void run() {} }
+            class UsesOther extends WithEjbs { @EJB Other other; @Test void run() { other.run(); } }
+            class UsesTill extends WithEjbs {
+                @EJB Till till;
+                @Test void run() { try { till.run(); } catch (Exception hidden) {} }
+            }
+            """;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            @AfterCompletion | @Stateful  | @AfterCompletion void end(boolean committed) {}                             | ''
+            EXTENDED         | @Stateful  | @PersistenceContext(type = PersistenceContextType.EXTENDED) EntityManager it; | ''
+            createTimer      | @Stateless | @Resource TimerService it;                    | it.createTimer(1, "");
+            isCallerInRole   | @Stateless | @Resource SessionContext it;                  | it.isCallerInRole("");
+            no such bean     | @Stateless | @EJB(beanName = "absent") Runnable it;        | it.run();
+            JMSContext       | @Stateless @Asynchronous | @Inject jakarta.jms.JMSContext it; | it.createProducer();
+            several calls    | @Stateful @TransactionManagement(TransactionManagementType.BEAN) | @Resource SessionContext it; | it.getUserTransaction().begin();
+            """)
+    void featureOfAServer_failsOnlyTheTestThatReachesIt(String name, String kind, String member, String body) throws IOException {
+        compile(CALLERS + "%s class Till { %s public void run() throws Exception { %s } }".formatted(kind, member, body));
+
+        assertFails("UsesTill", name);
+        assertPasses("UsesOther");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            target/classes/META-INF | @Stateless | trans-attribute       | <container-transaction><method><ejb-name>Till</ejb-name></method><trans-attribute>Never</trans-attribute></container-transaction>
+            target/classes/META-INF | ''         | ejb-class             | <session><ejb-name>till</ejb-name><ejb-class>shop.Till</ejb-class></session>
+            src/main/webapp/WEB-INF | @Stateless | interceptor-binding   | <interceptor-binding><ejb-name>Till</ejb-name></interceptor-binding>
+            src/main/webapp/WEB-INF | @Stateless | application-exception | <application-exception><exception-class>java.lang.SecurityException</exception-class></application-exception>
+            """)
+    void entryOfADescriptor_failsOnlyTheTestThatReachesIt(String place, String kind, String name, String xml) throws IOException {
+        write(place + "/ejb-jar.xml", "<ejb-jar>" + xml + "<session><ejb-name>Other</ejb-name><transaction-type>Container</transaction-type></session></ejb-jar>");
+        compile(CALLERS + kind + " class Till { public void run() { throw new SecurityException(); } }");
+
+        assertFails("UsesTill", "<" + name + "> in");
+        assertPasses("UsesOther");
+    }
+
+    @Test
+    void failingStartupBeans_areAllNamed_andRunOnlyOnRequest() throws IOException {
+        compile("""
+                @Singleton @Startup class Broker { @PostConstruct void start() { throw new SecurityException(); } }
+                @Singleton @Startup class Feed { @Resource jakarta.jms.JMSContext it; @PostConstruct void start() { it.start(); } }
+                class Starting extends WithEjbs { @Test void run() {} }
+                @IdempotentTest(exclude = {Broker.class, Feed.class}) class Excluding extends Starting {}
+                @IdempotentTest class WithoutEjbs { @Test void run() {} }
+                """);
+
+        assertFails("Starting", "- shop.Broker", "- shop.Feed", "'exclude'");
+        assertPasses("Excluding");
+        assertPasses("WithoutEjbs");
+    }
+
+    @Test
+    void beansXmlOfAWar_discoversBeans_andEnablesInterceptors() throws IOException {
+        write("src/main/webapp/WEB-INF/beans.xml", """
+                <beans bean-discovery-mode="all"><interceptors><class>shop.Doubler</class></interceptors></beans>
+                """);
+        compile("""
+                @InterceptorBinding @Retention(RetentionPolicy.RUNTIME) @interface Doubled {}
+                @Interceptor @Doubled class Doubler {
+                    @AroundInvoke Object call(InvocationContext call) throws Exception { return 2 * (int) call.proceed(); }
+                }
+                class Prices { int tea = 3; }
+                @Stateless class Till { @Inject Prices prices; @Doubled public int sum() { return prices.tea; } }
+                class Sum extends WithEjbs { @Test void run(Till till) { Assertions.assertEquals(6, till.sum()); } }
+                """);
+
+        assertPasses("Sum");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"hibernate, MANIFEST.MF", "eclipselink, beans.xml"})
+    void beansAndEntitiesOfOtherModules_areFound(String provider, String descriptor) throws IOException {
+        writeUnit("JTA", "<jar-file>lib/model.jar</jar-file>");
+        compile("""
+                @Entity class User { @Id String key; }
+                interface Users { void add(String key); }
+                @Stateless class UsersBean implements Users {
+                    @PersistenceContext EntityManager entities;
+                    @Idempotent(name = "add", key = "#{key}")
+                    public void add(String key) { User user = new User(); user.key = key; entities.persist(user); }
+                }
+                @IdempotentTest(settings = "idempotent-junit.jpa=%s") class Adding extends WithEjbs {
+                    @Test void run(Users users, EntityManager entities) {
+                        users.add("ann");
+                        users.add("ann");
+                        Assertions.assertNotNull(entities.find(User.class, "ann"));
+                    }
+                }
+                @IdempotentTest class WithoutEjbs { @Test void run(Users users) {} }
+                """.formatted(provider));
+        moveToJar("shop/User.class", "model-1.0.jar", "META-INF/MANIFEST.MF");
+        moveToJar("shop/UsersBean.class", "service.jar", "META-INF/" + descriptor);
+
+        assertPasses("Adding");
+        assertFails("WithoutEjbs", "idempotent-junit.ejbs=true");
+    }
+
+    /** The entity gets a mandatory field after {@code persist}, when Hibernate has already tried to insert it. */
+    @ParameterizedTest
+    @CsvSource({"JTA, none, REGULAR", "JTA, create-or-extend-tables, PostgreSQL", "RESOURCE_LOCAL, drop-and-create, MySQL"})
+    void unitForEclipseLink_namesTheSetting_andRunsWithIt(String type, String action, String mode) throws IOException {
+        write("target/classes/mode.sql", "SET MODE " + mode);
+        writeUnit(type, """
+                <properties>
+                  <property name="jakarta.persistence.schema-generation.database.action" value="%s"/>
+                  <property name="jakarta.persistence.jdbc.url" value="jdbc:absent:production"/>
+                  <property name="eclipselink.target-database" value="Oracle"/>
+                </properties>
+                """.formatted(action));
+        compile("""
+                @Entity class Sale {
+                    @Id @GeneratedValue(strategy = GenerationType.IDENTITY) long id;
+                    @Column(nullable = false) String article;
+                }
+                @IdempotentTest(scripts = "mode.sql") class OnHibernate {
+                    @PersistenceUnit EntityManagerFactory factory;
+                    @Test void run(jakarta.transaction.UserTransaction jta) throws Exception {
+                        EntityManager entities = factory.createEntityManager();
+                        %1$s.begin();
+                        if (jta.getStatus() == jakarta.transaction.Status.STATUS_ACTIVE) entities.joinTransaction();
+                        Sale sale = new Sale();
+                        entities.persist(sale);
+                        sale.article = "tea";
+                        %1$s.commit();
+                        Assertions.assertEquals(1, sale.id);
+                    }
+                }
+                @IdempotentTest(settings = "idempotent-junit.jpa=eclipselink") class OnEclipseLink extends OnHibernate {}
+                """.formatted(type.equals("JTA") ? "jta" : "entities.getTransaction()"));
+
+        assertFails("OnHibernate", "idempotent-junit.jpa=eclipselink");
+        assertPasses("OnEclipseLink");
+    }
+
+    private void assertPasses(String test) throws IOException {
+        TestExecutionSummary summary = launch("shop." + test);
+        assertThat(summary.getFailures()).extracting(Failure::getException).isEmpty();
+        assertThat(summary.getTestsSucceededCount()).isOne();
+    }
+
+    private void assertFails(String test, String... parts) throws IOException {
+        assertThat(launch("shop." + test).getFailures())
+                .extracting(Failure::getException)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure).hasMessageContainingAll(parts));
+    }
+
+    private void compile(String classes) throws IOException {
+        Page.compile(folder, List.of(source("Project", HEADER + classes)));
+    }
+
+    private void writeUnit(String type, String content) throws IOException {
+        write("target/classes/META-INF/persistence.xml", """
+                <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+                  <persistence-unit name="shop" transaction-type="%s">%s</persistence-unit>
+                </persistence>
+                """.formatted(type, content));
+    }
+
+    private void write(String path, String text) throws IOException {
+        Files.createDirectories(module.resolve(path).getParent());
+        Files.writeString(module.resolve(path), text);
+    }
+}
