@@ -43,13 +43,13 @@ public final class DeployedOperations {
      * Compares the operations of the running application with a checked-in file: their names, their stores and datasources, and the shapes of their
      * keys, payloads and results. If they differ, or the file does not exist, it writes the present state beside the file, with
      * {@code .new} appended to the name, and fails. To accept a change, move that file over the old one.
-     * Under {@code @IdempotentTest}, the operations of EJBs are compared too, although they cannot run there.
+     * Under {@code @IdempotentTest}, the operations of EJBs are compared too, even if they do not run there.
      *
      * <p>Some changes go unnoticed. Only declared types are compared, so {@code Object} hides a change. With
      * {@code idempotent.store=memory}, the file has {@code store: default}, whichever store production uses. A durable
      * custom store is listed as {@code store: database}, so a move between it and SQL is not detected. An EJB in a jar
      * without {@code beans.xml} or {@code ejb-jar.xml} is compared only if the {@code include} of
-     * {@code @IdempotentTest} lists it.
+     * {@code @IdempotentTest} lists it, or if {@code idempotent-junit.ejbs} is set.
      *
      * @param file the checked-in file
      * @param programmatic the operations of the programmatic API to compare, too; only their names, stores and results are known

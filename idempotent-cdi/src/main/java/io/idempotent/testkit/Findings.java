@@ -43,7 +43,8 @@ final class Findings {
         if (growth.signum() == 0) {
             text += "If the count reads a cached entity, count with a query or in a new transaction. ";
         } else {
-            text += "If one call should add " + amount + ", as with an amount or several rows, divide the count by that. ";
+            text += "If one call should add " + amount
+                    + ", as with an amount or several rows, divide the count by that. ";
         }
         if (growth.abs().compareTo(BigDecimal.ONE) > 0) {
             text += "Otherwise the effect is repeated. Let it join the method's transaction, send a child key that its"

@@ -53,11 +53,14 @@ class EjbProjectTest extends AbstractProjectTest {
             createTimer      | @Stateless | @Resource TimerService it;                    | it.createTimer(1, "");
             isCallerInRole   | @Stateless | @Resource SessionContext it;                  | it.isCallerInRole("");
             no such bean     | @Stateless | @EJB(beanName = "absent") Runnable it;        | it.run();
+            a JNDI lookup    | @Stateless | ''                                            | javax.naming.InitialContext.doLookup("java:comp/env/it");
             JMSContext       | @Stateless @Asynchronous | @Inject jakarta.jms.JMSContext it; | it.createProducer();
             several calls    | @Stateful @TransactionManagement(TransactionManagementType.BEAN) | @Resource SessionContext it; | it.getUserTransaction().begin();
             """)
-    void featureOfAServer_failsOnlyTheTestThatReachesIt(String name, String kind, String member, String body) throws IOException {
-        compile(CALLERS + "%s class Till { %s public void run() throws Exception { %s } }".formatted(kind, member, body));
+    void featureOfAServer_failsOnlyTheTestThatReachesIt(String name, String kind, String member, String body)
+            throws IOException {
+        compile(CALLERS
+                + "%s class Till { %s public void run() throws Exception { %s } }".formatted(kind, member, body));
 
         assertFails("UsesTill", name);
         assertPasses("UsesOther");
@@ -70,8 +73,12 @@ class EjbProjectTest extends AbstractProjectTest {
             src/main/webapp/WEB-INF | @Stateless | interceptor-binding   | <interceptor-binding><ejb-name>Till</ejb-name></interceptor-binding>
             src/main/webapp/WEB-INF | @Stateless | application-exception | <application-exception><exception-class>java.lang.SecurityException</exception-class></application-exception>
             """)
-    void entryOfADescriptor_failsOnlyTheTestThatReachesIt(String place, String kind, String name, String xml) throws IOException {
-        write(place + "/ejb-jar.xml", "<ejb-jar>" + xml + "<session><ejb-name>Other</ejb-name><transaction-type>Container</transaction-type></session></ejb-jar>");
+    void entryOfADescriptor_failsOnlyTheTestThatReachesIt(String place, String kind, String name, String xml)
+            throws IOException {
+        write(
+                place + "/ejb-jar.xml",
+                "<ejb-jar>" + xml
+                        + "<session><ejb-name>Other</ejb-name><transaction-type>Container</transaction-type></session></ejb-jar>");
         compile(CALLERS + kind + " class Till { public void run() { throw new SecurityException(); } }");
 
         assertFails("UsesTill", "<" + name + "> in");
@@ -141,7 +148,11 @@ class EjbProjectTest extends AbstractProjectTest {
 
     /** The entity gets a mandatory field after {@code persist}, when Hibernate has already tried to insert it. */
     @ParameterizedTest
-    @CsvSource({"JTA, none, REGULAR", "JTA, create-or-extend-tables, PostgreSQL", "RESOURCE_LOCAL, drop-and-create, MySQL"})
+    @CsvSource({
+        "JTA, none, REGULAR",
+        "JTA, create-or-extend-tables, PostgreSQL",
+        "RESOURCE_LOCAL, drop-and-create, MySQL"
+    })
     void unitForEclipseLink_namesTheSetting_andRunsWithIt(String type, String action, String mode) throws IOException {
         write("target/classes/mode.sql", "SET MODE " + mode);
         writeUnit(type, """

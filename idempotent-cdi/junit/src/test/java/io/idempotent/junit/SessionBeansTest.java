@@ -80,8 +80,11 @@ class SessionBeansTest {
 
     @Test
     void singleton_isLocked(Cache cache) throws Exception {
-        assertThat(cache.read(() -> worker.start(() -> cache.read(() -> "shared")).get())).isEqualTo("shared");
-        assertThatThrownBy(() -> cache.read(() -> worker.start(cache::write).get())).hasRootCauseInstanceOf(ConcurrentAccessTimeoutException.class);
+        assertThat(cache.read(
+                        () -> worker.start(() -> cache.read(() -> "shared")).get()))
+                .isEqualTo("shared");
+        assertThatThrownBy(() -> cache.read(() -> worker.start(cache::write).get()))
+                .hasRootCauseInstanceOf(ConcurrentAccessTimeoutException.class);
         assertThatThrownBy(() -> cache.read(cache::write)).isInstanceOf(IllegalLoopbackException.class);
     }
 
@@ -110,9 +113,10 @@ class SessionBeansTest {
 
         assertThat(worker.call(() -> context.isCallerInRole("clerk"))).isTrue();
         assertThat(worker.call(() -> {
-            context.setRollbackOnly();
-            return registry.getRollbackOnly();
-        })).isTrue();
+                    context.setRollbackOnly();
+                    return registry.getRollbackOnly();
+                }))
+                .isTrue();
     }
 
     @Test
@@ -222,7 +226,9 @@ class SessionBeansTest {
 
         @Produces
         SessionContext context = (SessionContext) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {SessionContext.class}, (self, method, arguments) -> method.getName().equals("isCallerInRole"));
+                getClass().getClassLoader(),
+                new Class<?>[] {SessionContext.class},
+                (self, method, arguments) -> method.getName().equals("isCallerInRole"));
     }
 
     @Stateful

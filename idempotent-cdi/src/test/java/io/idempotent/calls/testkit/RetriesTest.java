@@ -123,7 +123,12 @@ class RetriesTest {
     @EnumSource
     void writeInTheTransaction_passes_andARemoteCallIsFound(Route route) throws Exception {
         Retries.assertSafe(() -> call(route, "correct", this::sell), this::countSales);
-        assertFinds(() -> call(route, KEY, charges::incrementAndGet), charges::get, "Count 1 grew by", "divide the count", "child key");
+        assertFinds(
+                () -> call(route, KEY, charges::incrementAndGet),
+                charges::get,
+                "Count 1 grew by",
+                "divide the count",
+                "child key");
     }
 
     @ParameterizedTest

@@ -38,7 +38,8 @@ final class AsynchronousCalls {
     }
 
     /** Returns what the method's caller gets. */
-    @Nullable Future<?> start(Method method, Callable<@Nullable Object> call) {
+    @Nullable
+    Future<?> start(Method method, Callable<@Nullable Object> call) {
         Result result = new Result(() -> run(method, call));
         Thread thread = new Thread(result, method.getDeclaringClass().getName() + "." + method.getName());
         thread.setDaemon(true);
@@ -48,7 +49,8 @@ final class AsynchronousCalls {
     }
 
     private static @Nullable Object run(Method method, Callable<@Nullable Object> call) throws Exception {
-        RequestContextController request = CDI.current().select(RequestContextController.class).get();
+        RequestContextController request =
+                CDI.current().select(RequestContextController.class).get();
         request.activate();
         try {
             return call.call() instanceof Future<?> returned ? returned.get() : null;

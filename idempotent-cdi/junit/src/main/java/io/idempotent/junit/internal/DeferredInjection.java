@@ -51,7 +51,8 @@ class DeferredInjection implements Extension {
 
     /** Weld SE would leave these fields null. If session beans run, {@link EjbReferences} fills them instead. */
     void injectEjbFields(@Observes ProcessAnnotatedType<?> found) {
-        if (!options.runsEjbs() && found.getAnnotatedType().getFields().stream().anyMatch(DeferredInjection::isEjbReference)) {
+        if (!options.runsEjbs()
+                && found.getAnnotatedType().getFields().stream().anyMatch(DeferredInjection::isEjbReference)) {
             found.configureAnnotatedType()
                     .filterFields(DeferredInjection::isEjbReference)
                     .forEach(field -> field.add(InjectLiteral.INSTANCE));

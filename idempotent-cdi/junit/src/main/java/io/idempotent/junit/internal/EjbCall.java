@@ -44,7 +44,8 @@ final class EjbCall {
         return call;
     }
 
-    @Nullable Object run() throws Exception {
+    @Nullable
+    Object run() throws Exception {
         if (Transactions.isActive()) {
             return switch (attribute) {
                 case REQUIRED, MANDATORY, SUPPORTS -> proceed(EJBTransactionRolledbackException::new);
@@ -57,7 +58,8 @@ final class EjbCall {
         return switch (attribute) {
             case REQUIRED, REQUIRES_NEW -> runSuspended(this::runInNewTransaction);
             case SUPPORTS, NOT_SUPPORTED, NEVER -> runSuspended(this::runWithoutTransaction);
-            case MANDATORY -> throw new EJBTransactionRequiredException(invocation.getMethod() + " needs a transaction");
+            case MANDATORY ->
+                throw new EJBTransactionRequiredException(invocation.getMethod() + " needs a transaction");
         };
     }
 

@@ -55,7 +55,8 @@ class EjbInterceptor {
     }
 
     @AroundInvoke
-    @Nullable Object intercept(InvocationContext invocation) throws Exception {
+    @Nullable
+    Object intercept(InvocationContext invocation) throws Exception {
         Method method = invocation.getMethod();
         if (state == State.INJECTING) {
             // A server does not intercept a setter that injects a resource. Weld takes this call for a self-invocation.
@@ -67,7 +68,9 @@ class EjbInterceptor {
             beans.requireSupport(bean);
         }
         Callable<@Nullable Object> call = () -> lock.runLocked(bean, method, () -> run(bean, invocation));
-        return bean.find(Asynchronous.class, method).isPresent() ? beans.asynchronousCalls().start(method, call) : call.call();
+        return bean.find(Asynchronous.class, method).isPresent()
+                ? beans.asynchronousCalls().start(method, call)
+                : call.call();
     }
 
     private @Nullable Object run(SessionBean bean, InvocationContext invocation) throws Exception {

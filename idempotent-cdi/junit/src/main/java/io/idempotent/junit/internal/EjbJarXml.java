@@ -32,13 +32,17 @@ record EjbJarXml(String path, Element xml, Predicate<Class<?>> module) {
     }
 
     private static Stream<EjbJarXml> findOnClassPath(String path) {
-        return Thread.currentThread().getContextClassLoader().resources(path)
+        return Thread.currentThread()
+                .getContextClassLoader()
+                .resources(path)
                 .flatMap(file -> XmlFiles.parse(file).stream()
-                        .map(xml -> new EjbJarXml(path, xml, type -> isBelow(file.toString().replace(path, ""), type))));
+                        .map(xml -> new EjbJarXml(
+                                path, xml, type -> isBelow(file.toString().replace(path, ""), type))));
     }
 
     private static boolean isBelow(String root, Class<?> type) {
-        return String.valueOf(type.getResource("/" + type.getName().replace('.', '/') + ".class")).startsWith(root);
+        return String.valueOf(type.getResource("/" + type.getName().replace('.', '/') + ".class"))
+                .startsWith(root);
     }
 
     /** A WAR's descriptor also applies to the beans in its libraries. */
@@ -74,18 +78,17 @@ record EjbJarXml(String path, Element xml, Predicate<Class<?>> module) {
     }
 
     private static boolean changes(Element element, SessionBean bean) {
-        String value = element.getTextContent().strip();
-        return switch (element.getLocalName()) {
-            case "transaction-type" -> value.equals("Bean") != bean.managesTransactions();
-            default -> CHANGING.matcher(element.getLocalName()).matches();
-        };
+        return element.getLocalName().equals("transaction-type")
+                ? element.getTextContent().strip().equals("Bean") != bean.managesTransactions()
+                : CHANGING.matcher(element.getLocalName()).matches();
     }
 
     /** A descriptor can give a bean's class further names, under which the other entries refer to it. */
     private Stream<Element> findEntries(String element, SessionBean bean) {
         List<String> names = new ArrayList<>(List.of("*", bean.name()));
         XmlFiles.elements(xml, "session")
-                .filter(session -> XmlFiles.texts(session, "ejb-class").anyMatch(bean.ejbClass().getName()::equals))
+                .filter(session -> XmlFiles.texts(session, "ejb-class")
+                        .anyMatch(bean.ejbClass().getName()::equals))
                 .flatMap(session -> XmlFiles.texts(session, "ejb-name"))
                 .forEach(names::add);
         return XmlFiles.elements(xml, element)

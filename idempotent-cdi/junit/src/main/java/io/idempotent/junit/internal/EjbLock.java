@@ -25,12 +25,15 @@ final class EjbLock {
 
     private final ReentrantReadWriteLock locks = new ReentrantReadWriteLock();
 
-    @Nullable Object runLocked(SessionBean bean, Method method, Callable<@Nullable Object> call) throws Exception {
+    @Nullable
+    Object runLocked(SessionBean bean, Method method, Callable<@Nullable Object> call) throws Exception {
         if (!needsLock(bean)) {
             return call.call();
         }
         boolean isShared = bean.isSingleton()
-                && bean.find(Lock.class, method).filter(lock -> lock.value() == LockType.READ).isPresent();
+                && bean.find(Lock.class, method)
+                        .filter(lock -> lock.value() == LockType.READ)
+                        .isPresent();
         if (!isShared && locks.getReadHoldCount() > 0 && !locks.isWriteLockedByCurrentThread()) {
             throw new IllegalLoopbackException(method + " needs the write lock, but its caller has the read lock");
         }
@@ -54,7 +57,8 @@ final class EjbLock {
 
     private static long findTimeoutNanos(SessionBean bean, Method method) {
         return bean.find(AccessTimeout.class, method)
-                .map(timeout -> timeout.value() < 0 ? Long.MAX_VALUE : timeout.unit().toNanos(timeout.value()))
+                .map(timeout ->
+                        timeout.value() < 0 ? Long.MAX_VALUE : timeout.unit().toNanos(timeout.value()))
                 .orElse(DEFAULT_TIMEOUT.toNanos());
     }
 }

@@ -47,7 +47,10 @@ final class EjbReferences implements InjectionServices {
                 }
             }
         } catch (ReflectiveOperationException failure) {
-            throw new IllegalStateException("Cannot inject an @EJB into " + injection.getAnnotatedType().getJavaClass().getName(), failure);
+            throw new IllegalStateException(
+                    "Cannot inject an @EJB into "
+                            + injection.getAnnotatedType().getJavaClass().getName(),
+                    failure);
         }
         injection.proceed();
     }
@@ -78,7 +81,10 @@ final class EjbReferences implements InjectionServices {
         return found.isEmpty()
                 ? "The test has no such bean; add its module as a dependency, or add a stand-in to the test"
                 : "@IdempotentTest ignores JNDI names, and cannot choose from "
-                        + found.stream().map(bean -> bean.getBeanClass().getName()).sorted().toList()
+                        + found.stream()
+                                .map(bean -> bean.getBeanClass().getName())
+                                .sorted()
+                                .toList()
                         + "; list all but one in 'exclude'";
     }
 
@@ -87,7 +93,8 @@ final class EjbReferences implements InjectionServices {
         List<Bean<?>> found = CDI.current().getBeanManager().getBeans(Object.class, Any.Literal.INSTANCE).stream()
                 .filter(bean -> bean.getTypes().stream().map(DeclaredTypes::raw).anyMatch(view::equals))
                 .filter(bean -> !isReference(bean))
-                .filter(bean -> link.isEmpty() || beans.find(bean).map(ejb -> ejb.isTargetOf(link)).orElse(true))
+                .filter(bean -> link.isEmpty()
+                        || beans.find(bean).map(ejb -> ejb.isTargetOf(link)).orElse(true))
                 .toList();
         found = prefer(found, this::isStandIn);
         found = prefer(found, bean -> beans.find(bean).isPresent());
@@ -105,7 +112,9 @@ final class EjbReferences implements InjectionServices {
     }
 
     private static List<Bean<?>> prefer(List<Bean<?>> all, Predicate<Bean<?>> isPreferred) {
-        return all.stream().anyMatch(isPreferred) ? all.stream().filter(isPreferred).toList() : all;
+        return all.stream().anyMatch(isPreferred)
+                ? all.stream().filter(isPreferred).toList()
+                : all;
     }
 
     /** Each {@code @EJB} gets its own instance of a stateful bean, whichever scope that bean has. */

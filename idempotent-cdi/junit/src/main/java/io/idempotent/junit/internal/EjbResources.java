@@ -43,13 +43,15 @@ final class EjbResources {
     }
 
     /** A test's own context gets no call about transactions, so that a mock cannot swallow a rollback. */
-    private @Nullable Object callContext(Object self, Method method, Object[] arguments) throws ReflectiveOperationException {
+    private @Nullable Object callContext(Object self, Method method, Object[] arguments)
+            throws ReflectiveOperationException {
         return switch (method.getName()) {
             case "setRollbackOnly" -> {
                 EjbCall.current().requireContainerTransaction().setRollbackOnly();
                 yield null;
             }
-            case "getRollbackOnly" -> EjbCall.current().requireContainerTransaction().getRollbackOnly();
+            case "getRollbackOnly" ->
+                EjbCall.current().requireContainerTransaction().getRollbackOnly();
             case "getUserTransaction" -> findUserTransaction(EjbCall.current().bean());
             case "getBusinessObject" -> findBusinessObject(EjbCall.current().bean());
             case "getContextData" -> EjbCall.current().contextData();
@@ -70,7 +72,8 @@ final class EjbResources {
         if (bean.isStateful()) {
             throw beans.unsupported().rejectFeature(bean.type(), "getBusinessObject of a stateful bean");
         }
-        return EjbReferences.createReference(beans.findCdiBeans(bean::equals).findAny().orElseThrow());
+        return EjbReferences.createReference(
+                beans.findCdiBeans(bean::equals).findAny().orElseThrow());
     }
 
     private Principal findCaller() {
@@ -79,7 +82,8 @@ final class EjbResources {
                 .orElse(() -> "anonymous");
     }
 
-    private @Nullable Object callTimers(Object self, Method method, Object[] arguments) throws ReflectiveOperationException {
+    private @Nullable Object callTimers(Object self, Method method, Object[] arguments)
+            throws ReflectiveOperationException {
         if (!ignoresTimers || findStandIn(TimerService.class).isPresent()) {
             return method.invoke(requireStandIn(TimerService.class, method), arguments);
         }
@@ -89,13 +93,18 @@ final class EjbResources {
     }
 
     private <T> T requireStandIn(Class<T> type, Method method) {
-        return findStandIn(type).orElseThrow(() -> beans.unsupported().reject("@IdempotentTest has no "
-                + type.getSimpleName() + "." + method.getName() + "; add a bean or a @Produces method of the type "
-                + type.getName() + " to the test"));
+        return findStandIn(type)
+                .orElseThrow(() -> beans.unsupported()
+                        .reject("@IdempotentTest has no "
+                                + type.getSimpleName() + "." + method.getName()
+                                + "; add a bean or a @Produces method of the type "
+                                + type.getName() + " to the test"));
     }
 
     /** The application may itself produce the resources of this class as beans. */
     private <T> Optional<T> findStandIn(Class<T> type) {
-        return CDI.current().select(type).stream().filter(bean -> !listByType().containsValue(bean)).findAny();
+        return CDI.current().select(type).stream()
+                .filter(bean -> !listByType().containsValue(bean))
+                .findAny();
     }
 }

@@ -29,7 +29,8 @@ final class H2Database {
     private final AgroalDataSource pool;
 
     H2Database(KitOptions options) {
-        String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1" + (options.isDefault() ? "" : USUAL_NAMES);
+        String url =
+                "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1" + (options.isDefault() ? "" : USUAL_NAMES);
         try {
             pool = AgroalDataSource.from(new AgroalDataSourceConfigurationSupplier()
                     .connectionPoolConfiguration(settings -> settings.maxSize(CONNECTIONS)

@@ -96,8 +96,7 @@ public final class IdempotentExtension extends WeldJunit5Extension
     }
 
     private static Throwable explain(Throwable failure, ExtensionContext context) {
-        List<String> uses = running(context).map(own -> own.server().drainUnsupportedUses()).orElse(List.of());
-        return Limits.explain(failure, context, uses);
+        return Limits.explain(failure, context, running(context).map(Running::server));
     }
 
     /** Weld's extension would start a second container for a class that is nested in one with PER_CLASS. */

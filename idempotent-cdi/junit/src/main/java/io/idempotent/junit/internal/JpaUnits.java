@@ -43,7 +43,8 @@ final class JpaUnits {
 
     void openThoseThatCreateTables() {
         units.values().stream()
-                .filter(unit -> createsTables(unit) || "update".equals(unit.properties().get(HIBERNATE_DDL)))
+                .filter(unit ->
+                        createsTables(unit) || "update".equals(unit.properties().get(HIBERNATE_DDL)))
                 .map(UnitDescriptor::name)
                 .forEach(this::factory);
     }
@@ -72,7 +73,9 @@ final class JpaUnits {
         validatorFactory.ifPresentOrElse(
                 factory -> services.put("jakarta.persistence.validation.factory", factory),
                 () -> services.put("jakarta.persistence.validation.mode", "NONE"));
-        return options.usesEclipseLink() ? EclipseLinkUnits.open(unit, database, services) : openWithHibernate(unit, services);
+        return options.usesEclipseLink()
+                ? EclipseLinkUnits.open(unit, database, services)
+                : openWithHibernate(unit, services);
     }
 
     private EntityManagerFactory openWithHibernate(UnitDescriptor unit, Map<String, Object> services) {

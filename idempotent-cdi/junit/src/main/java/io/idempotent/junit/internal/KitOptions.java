@@ -13,15 +13,16 @@ record KitOptions(boolean runsEjbs, boolean usesEclipseLink) {
     static final String JPA = "idempotent-junit.jpa";
 
     static KitOptions read(Declaration test) {
-        KitOptions options = new KitOptions(
-                isChosen(test, EJBS, "true", "false"), isChosen(test, JPA, "eclipselink", "hibernate"));
-        if (options.runsEjbs) {
+        return new KitOptions(isChosen(test, EJBS, "true", "false"), isChosen(test, JPA, "eclipselink", "hibernate"));
+    }
+
+    void requireDependencies() {
+        if (runsEjbs) {
             requireClass("jakarta.ejb.Stateless", EJBS, "jakarta.ejb:jakarta.ejb-api");
         }
-        if (options.usesEclipseLink) {
+        if (usesEclipseLink) {
             requireClass(EclipseLinkUnits.PROVIDER, JPA, EclipseLinkUnits.ARTIFACT);
         }
-        return options;
     }
 
     boolean isDefault() {

@@ -15,18 +15,15 @@ import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.naming.NoInitialContextException;
 
 import jakarta.transaction.Transactional;
 
-import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
-import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
 /**
@@ -39,8 +36,9 @@ final class Limits {
             + " class, or inject UserTransaction. No rollback is needed: each container has its own database.";
     static final String USE_QUARKUS_TEST =
             "Use @QuarkusTest with the test kit; see docs/operations/quarkus.md#testing.";
-    static final String USE_ECLIPSELINK = "If your server has EclipseLink, as Payara, GlassFish and Open Liberty do, add"
-            + " the setting \"" + KitOptions.JPA + "=eclipselink\", and " + EclipseLinkUnits.ARTIFACT + " in test scope.";
+    static final String USE_ECLIPSELINK =
+            "If your server has EclipseLink, as Payara, GlassFish and Open Liberty do, add" + " the setting \""
+                    + KitOptions.JPA + "=eclipselink\", and " + EclipseLinkUnits.ARTIFACT + " in test scope.";
 
     private static final int MAX_CAUSES = 50;
     private static final Pattern CLASS_NAME = Pattern.compile("(?:[a-z]\\w*[./])+[A-Z][\\w$]*");
@@ -48,8 +46,8 @@ final class Limits {
     private Limits() {}
 
     /** Returns a failure that names the limits which may have caused the given one, or else the given failure. */
-    static Throwable explain(Throwable failure, ExtensionContext context, List<String> unsupportedUses) {
-        List<String> limits = failure instanceof TestAbortedException ? List.of() : Stream.concat(unsupportedUses.stream(), limits(failure, context).stream()).toList();
+    static Throwable explain(Throwable failure, ExtensionContext context, Optional<TestServer> server) {
+        List<String> limits = failure instanceof TestAbortedException ? List.of() : limits(failure, context, server);
         if (limits.isEmpty()) {
             return failure;
         }
@@ -59,25 +57,25 @@ final class Limits {
                 : new ExtensionConfigurationException(message, failure);
     }
 
-    private static List<String> limits(Throwable failure, ExtensionContext context) {
+    private static List<String> limits(Throwable failure, ExtensionContext context, Optional<TestServer> server) {
         List<Throwable> causes = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES)
                 .toList();
         List<Class<?>> tests = testClasses(context);
-        boolean runsEjbs = ConfigProvider.getConfig().getOptionalValue(KitOptions.EJBS, Boolean.class).orElse(false);
-        List<String> limits = new ArrayList<>(MissingBeans.explain(causes, tests, runsEjbs));
+        boolean runsEjbs = server.filter(TestServer::runsEjbs).isPresent();
+        List<String> limits =
+                new ArrayList<>(server.map(TestServer::drainUnsupportedUses).orElse(List.of()));
+        limits.addAll(MissingBeans.explain(causes, tests, runsEjbs));
         brokenService(causes).ifPresent(limits::add);
         conflict(causes).ifPresent(limits::add);
         unknownJpaVersion(causes).ifPresent(limits::add);
         if (isTransactional(context)) {
             limits.add(TRANSACTIONAL);
         }
-        if (causes.stream().anyMatch(NoInitialContextException.class::isInstance)) {
-            limits.add("@IdempotentTest has no JNDI. Replace the bean that makes the lookup with a stand-in.");
-        }
-        if (!runsEjbs && tests.stream()
-                .flatMap(test -> Stream.of(test.getDeclaredFields()))
-                .anyMatch(field -> has(field, "jakarta.ejb.EJB"))) {
+        if (!runsEjbs
+                && tests.stream()
+                        .flatMap(test -> Stream.of(test.getDeclaredFields()))
+                        .anyMatch(field -> has(field, "jakarta.ejb.EJB"))) {
             limits.add("@IdempotentTest leaves the @EJB fields of a test null. " + MissingBeans.NO_EJBS);
         }
         boolean isPlainAssertion = failure instanceof AssertionError && failure.getCause() == null;
@@ -90,17 +88,21 @@ final class Limits {
         } else if (passes(causes, frame -> frame.getClassName().matches("org\\.hibernate\\.(?!validator).*"))) {
             limits.add("@IdempotentTest runs JPA on Hibernate. " + USE_ECLIPSELINK);
         }
-        if (!runsEjbs && hasEjbsThatNoMessageNames(failure, limits)) {
+        if (!runsEjbs
+                && !isPlainAssertion
+                && !(failure instanceof ExtensionConfigurationException)
+                && hasEjbsThatNoMessageNames(failure, limits)) {
             limits.add("@IdempotentTest has left out the project's EJBs. " + MissingBeans.NO_EJBS);
         }
         return limits;
     }
 
-    /** The cause may be hidden, for example if the application has caught it, or if a startup bean has not run. */
+    /** A missing EJB can cause any exception, for example if a startup bean would have written the sample data. */
     private static boolean hasEjbsThatNoMessageNames(Throwable failure, List<String> limits) {
-        return !(failure instanceof AssertionFailedError)
-                && Stream.concat(Stream.of(failure.toString()), limits.stream()).noneMatch(text -> text.contains(KitOptions.EJBS))
-                && Stream.concat(ProjectClasses.all().stream(), EjbJars.findBeans()).anyMatch(BeanSelection::isEjb);
+        return Stream.concat(Stream.of(failure.toString()), limits.stream())
+                        .noneMatch(text -> text.contains(KitOptions.EJBS))
+                && Stream.concat(ProjectClasses.all().stream(), EjbJars.findBeans())
+                        .anyMatch(BeanSelection::isEjb);
     }
 
     /** The JDK loads the file system providers only once. Later tests get a plain {@code Error} from the same method. */

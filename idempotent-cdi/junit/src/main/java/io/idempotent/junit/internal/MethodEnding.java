@@ -40,7 +40,9 @@ enum MethodEnding {
                 .map(annotation -> new Rule(annotation.rollback(), annotation.inherited()));
         Rule defaults = annotated.orElse(new Rule(false, true));
         return Optional.ofNullable(descriptor.applicationExceptions().get(type.getName()))
-                .map(entry -> new Rule(entry.rollback().orElse(defaults.rollsBack()), entry.inherited().orElse(defaults.isInherited())))
+                .map(entry -> new Rule(
+                        entry.rollback().orElse(defaults.rollsBack()),
+                        entry.inherited().orElse(defaults.isInherited())))
                 .or(() -> annotated);
     }
 }

@@ -57,7 +57,8 @@ final class MissingBeans {
     private static Optional<String> reason(Class<?> type, Set<String> missing, boolean runsEjbs) {
         try {
             return ProjectClasses.withSupertypes(type).map(Class::getSimpleName).anyMatch(missing::contains)
-                    ? reason(type, runsEjbs).map(why -> "@IdempotentTest has no bean for " + type.getName() + ". " + why)
+                    ? reason(type, runsEjbs)
+                            .map(why -> "@IdempotentTest has no bean for " + type.getName() + ". " + why)
                     : Optional.empty();
         } catch (LinkageError incomplete) {
             return Optional.empty();
@@ -71,7 +72,10 @@ final class MissingBeans {
         if (BeanSelection.isEjb(type)
                 || Limits.has(type, "jakarta.ejb.Local")
                 || Limits.has(type, "jakarta.ejb.Remote")) {
-            return Optional.of(runsEjbs ? "Add the module of its session bean as a dependency, and do not exclude that bean." : NO_EJBS);
+            return Optional.of(
+                    runsEjbs
+                            ? "Add the module of its session bean as a dependency, and do not exclude that bean."
+                            : NO_EJBS);
         }
         if (Limits.has(type, "jakarta.data.repository.Repository")) {
             return Optional.of(
@@ -86,7 +90,8 @@ final class MissingBeans {
                     + " the bean needs more of Quarkus. In that case: " + Limits.USE_QUARKUS_TEST);
         }
         return BeanSelection.isAnnotated(type)
-                ? Optional.of("If its jar has no META-INF/beans.xml, list the class in 'include'.").filter(any -> !ProjectClasses.all().contains(type))
+                ? Optional.of("If its jar has no META-INF/beans.xml, list the class in 'include'.")
+                        .filter(any -> !ProjectClasses.all().contains(type))
                 : Optional.of(
                         "Unlike Quarkus, it does not discover a class by @Singleton or @Path alone. List the class"
                                 + " in 'include'.");

@@ -37,7 +37,9 @@ final class ProjectClasses {
     }
 
     static Stream<Path> folders() {
-        return Thread.currentThread().getContextClassLoader().resources("")
+        return Thread.currentThread()
+                .getContextClassLoader()
+                .resources("")
                 .filter(root -> root.getProtocol().equals("file"))
                 .map(ProjectClasses::path);
     }
@@ -46,6 +48,7 @@ final class ProjectClasses {
     static Stream<URI> jars() {
         return Stream.of(JarFile.MANIFEST_NAME, "META-INF/beans.xml", "META-INF/ejb-jar.xml")
                 .flatMap(ProjectClasses::jarsWith)
+                .filter(jar -> "file".equals(jar.getScheme()))
                 .distinct();
     }
 
@@ -54,8 +57,7 @@ final class ProjectClasses {
         if (!"file".equals(root.getScheme()) || !Files.exists(Path.of(root))) {
             return Stream.empty();
         }
-        return names(Path.of(root)).stream()
-                .flatMap(ProjectClasses::load);
+        return names(Path.of(root)).stream().flatMap(ProjectClasses::load);
     }
 
     /** Returns the classes of the jars that have a {@code beans.xml} or an {@code ejb-jar.xml}. */
@@ -137,7 +139,7 @@ final class ProjectClasses {
     static Stream<Class<?>> load(String name) {
         try {
             return Stream.of(Class.forName(name, false, Thread.currentThread().getContextClassLoader()));
-        } catch (ClassNotFoundException | LinkageError incomplete) {
+        } catch (ClassNotFoundException | LinkageError | SecurityException incomplete) {
             return Stream.empty();
         }
     }

@@ -32,7 +32,8 @@ final class RemoteViews {
             output.flush();
             return new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject();
         } catch (IOException | ClassNotFoundException failure) {
-            throw new EJBException("The arguments and the result of the remote " + method + " must be serializable", failure);
+            throw new EJBException(
+                    "The arguments and the result of the remote " + method + " must be serializable", failure);
         }
     }
 }

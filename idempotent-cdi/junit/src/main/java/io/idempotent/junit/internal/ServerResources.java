@@ -33,7 +33,8 @@ final class ServerResources implements ResourceInjectionServices, JpaInjectionSe
     private final Map<Class<?>, Object> builtIn;
     private final Function<InjectionPoint, @Nullable Object> placeholders;
 
-    private ServerResources(JpaUnits units, Map<Class<?>, Object> builtIn, Function<InjectionPoint, @Nullable Object> placeholders) {
+    private ServerResources(
+            JpaUnits units, Map<Class<?>, Object> builtIn, Function<InjectionPoint, @Nullable Object> placeholders) {
         this.units = units;
         this.builtIn = builtIn;
         this.placeholders = placeholders;
@@ -41,7 +42,8 @@ final class ServerResources implements ResourceInjectionServices, JpaInjectionSe
 
     static ServerResources withoutEjbs(JpaUnits units, BeanSelection beans) {
         return new ServerResources(units, Map.of(), point -> {
-            boolean isEjb = DeferredInjection.isEjbReference(point.getAnnotated()) || beans.needsDeferredInjection(rawType(point));
+            boolean isEjb = DeferredInjection.isEjbReference(point.getAnnotated())
+                    || beans.needsDeferredInjection(rawType(point));
             String message = describeMissing(point) + (isEjb ? ". " + MissingBeans.NO_EJBS : "");
             return Proxies.failing(rawType(point), () -> new IllegalStateException(message));
         });
@@ -49,8 +51,12 @@ final class ServerResources implements ResourceInjectionServices, JpaInjectionSe
 
     static ServerResources withEjbs(JpaUnits units, SessionBeans beans, EjbResources ofEjbs) {
         return new ServerResources(units, ofEjbs.listByType(), point -> {
-            // A stand-in inherits the fields of the bean that it replaces, such as a mail session, and must still start.
-            boolean isOfStandIn = Optional.ofNullable(point.getBean()).flatMap(beans::find).filter(SessionBean::isStandIn).isPresent();
+            // A stand-in inherits the fields of the bean that it replaces, such as a mail session, and must still
+            // start.
+            boolean isOfStandIn = Optional.ofNullable(point.getBean())
+                    .flatMap(beans::find)
+                    .filter(SessionBean::isStandIn)
+                    .isPresent();
             Class<?> type = rawType(point);
             return isOfStandIn && !type.isInterface() && !type.isPrimitive()
                     ? null
@@ -59,7 +65,8 @@ final class ServerResources implements ResourceInjectionServices, JpaInjectionSe
     }
 
     /** Returns a bean of the required type if there is one, and otherwise a placeholder that fails when it is used. */
-    @Nullable Object resolve(InjectionPoint point) {
+    @Nullable
+    Object resolve(InjectionPoint point) {
         BeanManager beans = CDI.current().getBeanManager();
         Class<?> type = rawType(point);
         // A field with @Produces and @Resource cannot be its own source.
@@ -79,7 +86,8 @@ final class ServerResources implements ResourceInjectionServices, JpaInjectionSe
     }
 
     private static String describeMissing(InjectionPoint point) {
-        return point.getMember().getDeclaringClass().getName() + "." + point.getMember().getName()
+        return point.getMember().getDeclaringClass().getName() + "."
+                + point.getMember().getName()
                 + " needs " + rawType(point).getName()
                 + ". @IdempotentTest does not have that resource of a server; add a bean or a @Produces method of"
                 + " that type to the test";

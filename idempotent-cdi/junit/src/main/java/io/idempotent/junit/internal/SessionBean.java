@@ -39,7 +39,8 @@ record SessionBean(Class<?> type, Class<?> ejbClass) {
             List.of(AfterBegin.class, BeforeCompletion.class, AfterCompletion.class);
 
     String name() {
-        return find(Stateless.class).map(Stateless::name)
+        return find(Stateless.class)
+                .map(Stateless::name)
                 .or(() -> find(Stateful.class).map(Stateful::name))
                 .or(() -> find(Singleton.class).map(Singleton::name))
                 .filter(name -> !name.isEmpty())
@@ -87,7 +88,8 @@ record SessionBean(Class<?> type, Class<?> ejbClass) {
         boolean hasTransaction = streamMethods()
                 .filter(method -> method.isAnnotationPresent(callback))
                 .findFirst()
-                .filter(method -> isSingleton() || (isStateful() && method.isAnnotationPresent(TransactionAttribute.class)))
+                .filter(method ->
+                        isSingleton() || (isStateful() && method.isAnnotationPresent(TransactionAttribute.class)))
                 .map(this::findAttribute)
                 .filter(Set.of(TransactionAttributeType.REQUIRED, TransactionAttributeType.REQUIRES_NEW)::contains)
                 .isPresent();
@@ -98,7 +100,8 @@ record SessionBean(Class<?> type, Class<?> ejbClass) {
         return view.isInterface()
                 && (view.isAnnotationPresent(Remote.class)
                         || find(Remote.class)
-                                .filter(remote -> remote.value().length == 0 || List.of(remote.value()).contains(view))
+                                .filter(remote -> remote.value().length == 0
+                                        || List.of(remote.value()).contains(view))
                                 .isPresent());
     }
 
@@ -114,7 +117,8 @@ record SessionBean(Class<?> type, Class<?> ejbClass) {
         if (streamPersistenceContexts().anyMatch(context -> context.type() == PersistenceContextType.EXTENDED)) {
             features.add("an EXTENDED persistence context");
         }
-        if (streamPersistenceContexts().anyMatch(context -> context.synchronization() == SynchronizationType.UNSYNCHRONIZED)) {
+        if (streamPersistenceContexts()
+                .anyMatch(context -> context.synchronization() == SynchronizationType.UNSYNCHRONIZED)) {
             features.add("an UNSYNCHRONIZED persistence context");
         }
         return features.stream();
@@ -147,7 +151,9 @@ record SessionBean(Class<?> type, Class<?> ejbClass) {
 
     private Stream<Method> findReplaced(Method method) {
         try {
-            return isStandIn() ? Stream.of(ejbClass.getMethod(method.getName(), method.getParameterTypes())) : Stream.empty();
+            return isStandIn()
+                    ? Stream.of(ejbClass.getMethod(method.getName(), method.getParameterTypes()))
+                    : Stream.empty();
         } catch (NoSuchMethodException addedByStandIn) {
             return Stream.empty();
         }

@@ -36,6 +36,7 @@ class SessionBeanExtension implements Extension {
     private static final class WithEjbInterceptor extends AnnotationLiteral<Interceptors> implements Interceptors {
         private static final long serialVersionUID = 1L;
 
+        @SuppressWarnings("ImmutableAnnotationChecker") // Weld does not change the original of a configured type.
         private final transient Annotated place;
 
         WithEjbInterceptor(Annotated place) {
@@ -62,14 +63,16 @@ class SessionBeanExtension implements Extension {
             var type = found.configureAnnotatedType();
             type.remove(Interceptors.class::isInstance).add(new WithEjbInterceptor(type.getAnnotated()));
             type.filterMethods(method -> method.isAnnotationPresent(ExcludeClassInterceptors.class))
-                    .forEach(method -> method.remove(Interceptors.class::isInstance).add(new WithEjbInterceptor(method.getAnnotated())));
+                    .forEach(method -> method.remove(Interceptors.class::isInstance)
+                            .add(new WithEjbInterceptor(method.getAnnotated())));
         }
     }
 
     void setScope(@Observes ProcessBeanAttributes<?> found, BeanManager container) {
         if (found.getAnnotated() instanceof AnnotatedType<?> type) {
             beans.find(type.getJavaClass()).ifPresent(bean -> {
-                Class<? extends Annotation> scope = chooseScope(bean, found.getBeanAttributes().getScope(), container);
+                Class<? extends Annotation> scope =
+                        chooseScope(bean, found.getBeanAttributes().getScope(), container);
                 found.configureBeanAttributes().scope(scope);
                 if (!hasFinalBusinessMethod(bean)) {
                     found.ignoreFinalMethods();
@@ -79,7 +82,8 @@ class SessionBeanExtension implements Extension {
     }
 
     /** Weld would demand that a session-scoped stateful bean is serializable. A test has only one session anyway. */
-    private static Class<? extends Annotation> chooseScope(SessionBean bean, Class<? extends Annotation> declared, BeanManager container) {
+    private static Class<? extends Annotation> chooseScope(
+            SessionBean bean, Class<? extends Annotation> declared, BeanManager container) {
         if (bean.isPooled()) {
             return StatelessPool.Pooled.class;
         }

@@ -28,7 +28,8 @@ final class SessionBeans {
     SessionBeans(BeanSelection selection, UnsupportedUses unsupported, AsynchronousCalls asynchronousCalls) {
         this.unsupported = unsupported;
         this.asynchronousCalls = asynchronousCalls;
-        List<Class<?>> declaredInXml = descriptors.stream().flatMap(EjbJarXml::findSessionBeans).toList();
+        List<Class<?>> declaredInXml =
+                descriptors.stream().flatMap(EjbJarXml::findSessionBeans).toList();
         for (Class<?> type : selection.selected()) {
             // A stand-in inherits methods, which must not lose their transactions.
             Stream<Class<?>> classes = selection.isOfTest(type) ? ProjectClasses.withSupertypes(type) : Stream.of(type);
@@ -64,7 +65,8 @@ final class SessionBeans {
     /** Throws if the bean would run differently on a server. The lock guards the DOM trees of the descriptors. */
     synchronized void requireSupport(SessionBean bean) {
         String features = Stream.concat(
-                        bean.findUnsupportedFeatures(), descriptors.stream().flatMap(file -> file.findIgnoredEntries(bean)))
+                        bean.findUnsupportedFeatures(),
+                        descriptors.stream().flatMap(file -> file.findIgnoredEntries(bean)))
                 .collect(Collectors.joining(" and "));
         if (!features.isEmpty()) {
             throw unsupported.rejectFeature(bean.ejbClass(), features);

@@ -51,7 +51,9 @@ final class Singletons {
     private static Stream<Bean<?>> findUnreplaced(SessionBeans beans, Predicate<SessionBean> condition) {
         return beans.findCdiBeans(bean -> bean.isSingleton()
                 && condition.test(bean)
-                && beans.findCdiBeans(other -> other.isStandIn() && other.ejbClass() == bean.type()).findAny().isEmpty());
+                && beans.findCdiBeans(other -> other.isStandIn() && other.ejbClass() == bean.type())
+                        .findAny()
+                        .isEmpty());
     }
 
     private static <T> void start(Bean<T> bean) {

@@ -24,9 +24,12 @@ final class TestServer {
     private final Deque<Runnable> cleanups = new ArrayDeque<>();
     private final UnsupportedUses unsupported = new UnsupportedUses();
     private final AsynchronousCalls asynchronousCalls = new AsynchronousCalls();
+    private boolean runsEjbs;
 
     void prepare(Declaration test, Weld weld) {
         KitOptions options = KitOptions.read(test);
+        runsEjbs = options.runsEjbs();
+        options.requireDependencies();
         BeanSelection beans = new BeanSelection(test);
         TestSettings settings = new TestSettings(test.settings(), beans.leftOut());
         cleanups.push(settings::close);
@@ -38,7 +41,8 @@ final class TestServer {
         JpaUnits units = new JpaUnits(database.source(), validation.map(present -> present.factory()), options);
         cleanups.push(units::close);
 
-        ServerResources resources = options.runsEjbs() ? addSessionBeans(weld, beans, units) : ServerResources.withoutEjbs(units, beans);
+        ServerResources resources =
+                runsEjbs ? addSessionBeans(weld, beans, units) : ServerResources.withoutEjbs(units, beans);
         weld.enableDiscovery()
                 .disableIsolation()
                 .skipShutdownHook()
@@ -63,10 +67,15 @@ final class TestServer {
         SessionBeans beans = new SessionBeans(selection, unsupported, asynchronousCalls);
         EjbReferences references = new EjbReferences(beans, selection::isOfTest);
         EjbResources resources = new EjbResources(beans);
+        cleanups.push(MissingJndi.install(selection.selected(), unsupported));
         weld.addServices(references)
                 .addExtension(new SessionBeanExtension(beans, references, resources, units))
                 .addExtension(new WebBeansXml());
         return ServerResources.withEjbs(units, beans, resources);
+    }
+
+    boolean runsEjbs() {
+        return runsEjbs;
     }
 
     List<String> drainUnsupportedUses() {

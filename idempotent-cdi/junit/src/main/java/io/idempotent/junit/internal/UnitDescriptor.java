@@ -63,7 +63,8 @@ record UnitDescriptor(Element xml, URI root) {
 
     Map<String, String> properties() {
         Map<String, String> properties = new HashMap<>();
-        XmlFiles.elements(xml, "property").forEach(each -> properties.put(each.getAttribute("name"), each.getAttribute("value")));
+        XmlFiles.elements(xml, "property")
+                .forEach(each -> properties.put(each.getAttribute("name"), each.getAttribute("value")));
         return properties;
     }
 

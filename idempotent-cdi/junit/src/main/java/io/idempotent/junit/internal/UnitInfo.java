@@ -30,8 +30,11 @@ record UnitInfo(UnitDescriptor unit, String provider, DataSource database, Prope
     static UnitInfo of(UnitDescriptor unit, String provider, DataSource database) {
         Properties properties = new Properties();
         properties.putAll(unit.properties());
-        properties.keySet().removeIf(name -> OF_PRODUCTION.matcher(name.toString()).matches());
-        return new UnitInfo(unit, provider, database, properties, Thread.currentThread().getContextClassLoader());
+        properties
+                .keySet()
+                .removeIf(name -> OF_PRODUCTION.matcher(name.toString()).matches());
+        return new UnitInfo(
+                unit, provider, database, properties, Thread.currentThread().getContextClassLoader());
     }
 
     @Override
@@ -77,7 +80,9 @@ record UnitInfo(UnitDescriptor unit, String provider, DataSource database, Prope
     @Override
     public List<String> getManagedClassNames() {
         Stream<Class<?>> found = Stream.concat(unit.unlistedClasses().stream(), unit.findClassesOfMissingJars());
-        return Stream.concat(unit.texts("class").stream(), found.map(Class::getName)).distinct().toList();
+        return Stream.concat(unit.texts("class").stream(), found.map(Class::getName))
+                .distinct()
+                .toList();
     }
 
     /** The list of managed classes is complete, so the provider need not search. */
@@ -88,12 +93,18 @@ record UnitInfo(UnitDescriptor unit, String provider, DataSource database, Prope
 
     @Override
     public SharedCacheMode getSharedCacheMode() {
-        return unit.texts("shared-cache-mode").stream().map(SharedCacheMode::valueOf).findAny().orElse(SharedCacheMode.UNSPECIFIED);
+        return unit.texts("shared-cache-mode").stream()
+                .map(SharedCacheMode::valueOf)
+                .findAny()
+                .orElse(SharedCacheMode.UNSPECIFIED);
     }
 
     @Override
     public ValidationMode getValidationMode() {
-        return unit.texts("validation-mode").stream().map(ValidationMode::valueOf).findAny().orElse(ValidationMode.AUTO);
+        return unit.texts("validation-mode").stream()
+                .map(ValidationMode::valueOf)
+                .findAny()
+                .orElse(ValidationMode.AUTO);
     }
 
     @Override

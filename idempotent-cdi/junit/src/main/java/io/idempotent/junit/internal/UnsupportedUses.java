@@ -19,9 +19,17 @@ final class UnsupportedUses {
         return new IllegalStateException(message);
     }
 
-    IllegalStateException rejectFeature(Class<?> bean, String feature) {
-        return reject("@IdempotentTest cannot run " + feature + ", which " + bean.getName() + " needs. Replace that bean"
-                + " with a stand-in, or test inside the server; see docs/start/testing.md#a-key-in-a-header.");
+    IllegalStateException rejectFeature(Class<?> user, String feature) {
+        return reject(describe(user, feature));
+    }
+
+    synchronized void addFeature(Class<?> user, String feature) {
+        messages.add(describe(user, feature));
+    }
+
+    private static String describe(Class<?> user, String feature) {
+        return "@IdempotentTest cannot run " + feature + ", which " + user.getName() + " needs. Replace the bean with"
+                + " a stand-in, or test inside the server; see docs/start/testing.md#a-key-in-a-header.";
     }
 
     /** Returns the messages since the last call of this method. */

@@ -25,7 +25,9 @@ class WebBeansXml implements Extension {
     /** Returns the classes that are beans because of {@code bean-discovery-mode="all"}. */
     static Stream<Class<?>> findBeans() {
         return WebModule.findAll()
-                .filter(module -> module.read("beans.xml").filter(WebBeansXml::discoversAll).isPresent())
+                .filter(module -> module.read("beans.xml")
+                        .filter(WebBeansXml::discoversAll)
+                        .isPresent())
                 .flatMap(module -> ProjectClasses.in(module.classes().toUri()))
                 .filter(type -> !type.isInterface() && !type.isSynthetic() && !type.isAnonymousClass());
     }

@@ -18,16 +18,19 @@ import org.w3c.dom.Element;
  * @param webInf the folder of its descriptors
  */
 record WebModule(Path classes, Path webInf) {
-    private static final List<Path> CLASS_FOLDERS = List.of(Path.of("target/classes"), Path.of("build/classes/java/main"));
+    private static final List<Path> CLASS_FOLDERS =
+            List.of(Path.of("target/classes"), Path.of("build/classes/java/main"));
     private static final List<String> WEB_FOLDERS = List.of("src/main/webapp", "WebContent", "web");
 
     static Stream<WebModule> findAll() {
-        return ProjectClasses.folders().flatMap(classes -> CLASS_FOLDERS.stream()
-                .filter(classes::endsWith)
-                .map(suffix -> classes.resolve("../".repeat(suffix.getNameCount())).normalize())
-                .flatMap(module -> WEB_FOLDERS.stream().map(web -> module.resolve(web + "/WEB-INF")))
-                .filter(Files::isDirectory)
-                .map(webInf -> new WebModule(classes, webInf)));
+        return ProjectClasses.folders()
+                .flatMap(classes -> CLASS_FOLDERS.stream()
+                        .filter(classes::endsWith)
+                        .map(suffix -> classes.resolve("../".repeat(suffix.getNameCount()))
+                                .normalize())
+                        .flatMap(module -> WEB_FOLDERS.stream().map(web -> module.resolve(web + "/WEB-INF")))
+                        .filter(Files::isDirectory)
+                        .map(webInf -> new WebModule(classes, webInf)));
     }
 
     Optional<Element> read(String descriptor) {

@@ -31,7 +31,9 @@ final class XmlFiles {
             DocumentBuilderFactory parsers = DocumentBuilderFactory.newDefaultNSInstance();
             // An old descriptor names a DTD on the internet.
             parsers.setFeature("http://apache.org/xml/features/nonvalidating/load-external-dtd", false);
-            return Optional.of(parsers.newDocumentBuilder().parse(new ByteArrayInputStream(xml)).getDocumentElement());
+            return Optional.of(parsers.newDocumentBuilder()
+                    .parse(new ByteArrayInputStream(xml))
+                    .getDocumentElement());
         } catch (IOException | SAXException | ParserConfigurationException unreadable) {
             throw new IllegalStateException("Cannot read " + file, unreadable);
         }
