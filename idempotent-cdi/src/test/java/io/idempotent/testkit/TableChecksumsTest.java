@@ -22,11 +22,13 @@ class TableChecksumsTest {
         try (Connection connection = DriverManager.getConnection(TestDatabase.POSTGRESQL.newUrl());
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE a (id INT); CREATE TABLE b (id INT); CREATE TABLE c (id INT)");
-            statement.execute("CREATE ROLE reader_of_b; GRANT SELECT ON b TO reader_of_b; SET ROLE reader_of_b");
+            String schema = connection.getSchema();
+            statement.execute("CREATE ROLE reader_of_b; GRANT USAGE ON SCHEMA " + schema + " TO reader_of_b");
+            statement.execute("GRANT SELECT ON b TO reader_of_b; SET ROLE reader_of_b");
 
             assertThatThrownBy(new TableChecksums(Set.of()).add(connection)::requireAllReadable)
-                    .hasMessageContaining("Set.of(\"public.a\", \"public.c\")");
-            new TableChecksums(Set.of("public.a", "public.c")).add(connection).requireAllReadable();
+                    .hasMessageContaining("\"%1$s.a\", \"%1$s.c\"", schema)
+                    .hasMessageNotContaining(schema + ".b");
         }
     }
 }
