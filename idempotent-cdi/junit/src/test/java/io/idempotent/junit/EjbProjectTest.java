@@ -26,6 +26,9 @@ class EjbProjectTest extends AbstractProjectTest {
             import io.idempotent.junit.*;
             import jakarta.annotation.*;
             import jakarta.ejb.*;
+            import jakarta.enterprise.event.Event;
+            import jakarta.enterprise.event.Observes;
+            import jakarta.enterprise.event.TransactionPhase;
             import jakarta.inject.Inject;
             import jakarta.interceptor.*;
             import jakarta.persistence.*;
@@ -83,6 +86,21 @@ class EjbProjectTest extends AbstractProjectTest {
 
         assertFails("UsesTill", "<" + name + "> in");
         assertPasses("UsesOther");
+    }
+
+    @Test
+    void observerThatJoinsACompletedTransaction_runsOnlyAsOnPayara() throws IOException {
+        compile(CALLERS + """
+                @Stateless class Till {
+                    @Inject Event<String> sales;
+                    public void run() { sales.fire("tea"); }
+                    public void report(@Observes(during = TransactionPhase.AFTER_SUCCESS) String sale) {}
+                }
+                @IdempotentTest(settings = "idempotent-junit.jpa=eclipselink") class OnEclipseLink extends UsesTill {}
+                """);
+
+        assertFails("UsesTill", "AFTER_SUCCESS", "REQUIRES_NEW");
+        assertPasses("OnEclipseLink");
     }
 
     @Test

@@ -12,6 +12,7 @@ import jakarta.ejb.EJBTransactionRolledbackException;
 import jakarta.ejb.TransactionAttributeType;
 import jakarta.interceptor.InvocationContext;
 import jakarta.transaction.RollbackException;
+import jakarta.transaction.Status;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 
@@ -55,6 +56,9 @@ final class EjbCall {
             };
         }
         // During an observer that runs after the commit, the thread still has the completed transaction.
+        if (Transactions.registry().getTransactionStatus() != Status.STATUS_NO_TRANSACTION) {
+            beans.requireSupportAfterCompletion(bean, attribute);
+        }
         return switch (attribute) {
             case REQUIRED, REQUIRES_NEW -> runSuspended(this::runInNewTransaction);
             case SUPPORTS, NOT_SUPPORTED, NEVER -> runSuspended(this::runWithoutTransaction);

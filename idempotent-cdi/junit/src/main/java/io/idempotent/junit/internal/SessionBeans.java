@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import jakarta.ejb.TransactionAttributeType;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.CDI;
@@ -24,8 +25,14 @@ final class SessionBeans {
     private final StatelessPool pool = new StatelessPool();
     private final AsynchronousCalls asynchronousCalls;
     private final UnsupportedUses unsupported;
+    private final KitOptions options;
 
-    SessionBeans(BeanSelection selection, UnsupportedUses unsupported, AsynchronousCalls asynchronousCalls) {
+    SessionBeans(
+            BeanSelection selection,
+            UnsupportedUses unsupported,
+            AsynchronousCalls asynchronousCalls,
+            KitOptions options) {
+        this.options = options;
         this.unsupported = unsupported;
         this.asynchronousCalls = asynchronousCalls;
         List<Class<?>> declaredInXml =
@@ -79,6 +86,18 @@ final class SessionBeans {
             if (file.hasIgnoredException(bean, failure)) {
                 throw unsupported.rejectFeature(bean.ejbClass(), "<application-exception> in " + file.path());
             }
+        }
+    }
+
+    /** WildFly lets such a call join the completed transaction. Payara, which has EclipseLink, begins a new one. */
+    void requireSupportAfterCompletion(SessionBean bean, TransactionAttributeType attribute) {
+        boolean joins =
+                attribute == TransactionAttributeType.REQUIRED || attribute == TransactionAttributeType.SUPPORTS;
+        if (joins && !options.usesEclipseLink()) {
+            throw unsupported.reject(bean.ejbClass().getName() + " is called with " + attribute
+                    + " after its caller's transaction has ended, for example as an AFTER_SUCCESS observer. On WildFly,"
+                    + " its writes would be lost. Give the method REQUIRES_NEW or NOT_SUPPORTED. "
+                    + Limits.USE_ECLIPSELINK);
         }
     }
 

@@ -42,7 +42,7 @@ final class TestServer {
         cleanups.push(units::close);
 
         ServerResources resources =
-                runsEjbs ? addSessionBeans(weld, beans, units) : ServerResources.withoutEjbs(units, beans);
+                runsEjbs ? addSessionBeans(weld, beans, units, options) : ServerResources.withoutEjbs(units, beans);
         weld.enableDiscovery()
                 .disableIsolation()
                 .skipShutdownHook()
@@ -63,8 +63,8 @@ final class TestServer {
         }
     }
 
-    private ServerResources addSessionBeans(Weld weld, BeanSelection selection, JpaUnits units) {
-        SessionBeans beans = new SessionBeans(selection, unsupported, asynchronousCalls);
+    private ServerResources addSessionBeans(Weld weld, BeanSelection selection, JpaUnits units, KitOptions options) {
+        SessionBeans beans = new SessionBeans(selection, unsupported, asynchronousCalls, options);
         EjbReferences references = new EjbReferences(beans, selection::isOfTest);
         EjbResources resources = new EjbResources(beans);
         cleanups.push(MissingJndi.install(selection.selected(), unsupported));
