@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+import io.idempotent.testkit.Deliveries;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,12 @@ class HttpIT extends AbstractShopIT {
     static void stop() throws SQLException {
         gateway.close();
         database.close();
+    }
+
+    @Test
+    void concurrentDuplicates_haveNoEffect() throws Exception {
+        var request = postAs(ANN, "transfers", transferJson("wanda", 5)).header(KEY, "to-wanda");
+        Deliveries.assertOnce(() -> assertThat(status(request)).isIn(201, 409), () -> rows("wanda"));
     }
 
     @Test
