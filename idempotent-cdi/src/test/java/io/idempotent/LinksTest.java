@@ -83,9 +83,15 @@ class LinksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"idempotent-cdi", "idempotent-cdi/junit", "idempotent-jaxrs-filter"})
-    void everyPlaceThatTheCodeNames_exists(String module) throws IOException {
-        assertThat(placesIn(module + "/src/main")).isNotEmpty().allSatisfy(place -> {
+    @ValueSource(
+            strings = {
+                "idempotent-cdi/src/main",
+                "idempotent-cdi/junit/src/main",
+                "idempotent-jaxrs-filter/src/main",
+                "docs/alerts.yml"
+            })
+    void everyPlaceThatTheCodeNames_exists(String sources) throws IOException {
+        assertThat(placesIn(sources)).isNotEmpty().allSatisfy(place -> {
             String[] parts = place.split("#", -1);
             Path page = ROOT.resolve(parts[0]);
 

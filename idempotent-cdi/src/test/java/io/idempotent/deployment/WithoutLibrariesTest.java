@@ -145,9 +145,10 @@ class WithoutLibrariesTest {
 
     @Test
     void databaseAlone_deduplicates_withoutAnyOptionalLibrary() throws Exception {
-        assertThat(run(
-                        Program.class,
-                        "redisson|netty|opentelemetry|micrometer|prometheus|microprofile-health|mutiny|vertx|faces"))
+        assertThat(
+                        run(
+                                Program.class,
+                                "redisson|netty|opentelemetry|micrometer|prometheus|microprofile-(health|metrics)|mutiny|vertx|faces"))
                 .contains("booked 112", "later 33", "form first");
     }
 

@@ -12,24 +12,16 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-import jakarta.enterprise.context.Dependent;
-import jakarta.enterprise.event.Observes;
-import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
-import jakarta.enterprise.inject.spi.Extension;
-
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.AgroalDataSourceMetrics;
 import io.idempotent.internal.cdi.Beans;
 import io.idempotent.internal.cdi.InterceptedObservers;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
-import io.opentelemetry.api.OpenTelemetry;
-import io.opentelemetry.api.metrics.Meter;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.inject.ConfigExtension;
 import io.smallrye.faulttolerance.FaultToleranceExtension;
+import io.smallrye.faulttolerance.metrics.MetricsIntegration;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jboss.weld.environment.se.Weld;
@@ -90,24 +82,9 @@ public final class Application implements AutoCloseable {
     public static Application startWithFaultTolerance(Map<String, String> settings, Class<?>... beans) {
         return start(
                 settings,
-                weld -> weld.addExtension(new FaultToleranceExtension())
+                weld -> weld.addExtension(new FaultToleranceExtension(MetricsIntegration.NOOP))
                         .addExtension(new ConfigExtension())
-                        .addExtension(new MeterBean())
                         .addBeanClasses(beans));
-    }
-
-    /** Fault Tolerance asks for these beans if the classes of OpenTelemetry and Micrometer are there. */
-    static final class MeterBean implements Extension {
-        void add(@Observes AfterBeanDiscovery event) {
-            event.addBean()
-                    .types(Meter.class)
-                    .scope(Dependent.class)
-                    .produceWith(any -> OpenTelemetry.noop().getMeter("tests"));
-            event.addBean()
-                    .types(MeterRegistry.class)
-                    .scope(Dependent.class)
-                    .produceWith(any -> new CompositeMeterRegistry());
-        }
     }
 
     /** Starts on a pool that the caller brings; it is closed with the application. */

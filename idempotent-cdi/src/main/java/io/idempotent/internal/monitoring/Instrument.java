@@ -14,6 +14,11 @@ import java.util.function.Supplier;
 public record Instrument(
         String name, Kind kind, String unit, String description, Supplier<Map<Map<String, String>, Number>> series) {
 
+    /** Returns the current value of one series, or 0 if that series has just ended. */
+    double read(Map<String, String> attributes) {
+        return series.get().getOrDefault(attributes, 0).doubleValue();
+    }
+
     /**
      * The type of a metric. There are two kinds of gauge, because OpenTelemetry exports whole numbers and fractions
      * differently.

@@ -4,6 +4,7 @@ package io.idempotent.internal.monitoring;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -40,15 +42,30 @@ public final class JobMetrics implements Consumer<IdempotencyEvent> {
 
     private static final Duration MAX_PAUSE = Duration.ofHours(1);
 
+    /** How long a job still counts as on time after its next run was due, if the database has not been read again. */
+    private static final Duration MAX_STALENESS = Duration.ofMinutes(5);
+
     private final Map<String, Operation> operations;
     private final Clock clock;
     private final LongSupplier ticker;
     private final Map<String, Long> lastSuccess = new ConcurrentHashMap<>();
 
     /** The number of overdue keys of each job that has a record in the database. */
-    private volatile Map<String, Integer> overdue = Map.of();
+    private volatile Map<String, Count> overdue = Map.of();
 
     private volatile long pausedUntil;
+
+    /**
+     * The result of one read for a job.
+     *
+     * @param nextDue the earliest time at which another key can become overdue
+     */
+    private record Count(int overdueKeys, Instant nextDue) {
+        int at(Instant now) {
+            boolean isStale = now.minus(MAX_STALENESS).isAfter(nextDue);
+            return overdueKeys == 0 && isStale ? UNKNOWN : overdueKeys;
+        }
+    }
 
     /** Creates the metrics for the given operations. The map is not copied, because operations can be added later. */
     public JobMetrics(Map<String, Operation> operations, Clock clock, LongSupplier ticker) {
@@ -87,15 +104,15 @@ public final class JobMetrics implements Consumer<IdempotencyEvent> {
                                 && operation.definition().isDurable());
     }
 
-    /** Counts the overdue jobs. If the database fails, the counts stay as they were. */
+    /** Counts the overdue jobs. If the database fails, the counts stay until they are stale. */
     void read(Supplier<List<PeriodicJob>> jobs) {
         long begin = ticker.getAsLong();
         try {
-            Map<String, Integer> counts = new HashMap<>();
+            Map<String, Count> counts = new HashMap<>();
             jobs.get().stream()
                     .filter(job -> job.state() != PeriodicJob.State.UNKNOWN)
                     .collect(Collectors.groupingBy(PeriodicJob::operation))
-                    .forEach((name, keys) -> counts.put(name, countOverdue(name, keys)));
+                    .forEach((name, keys) -> counts.put(name, new Count(countOverdue(name, keys), findNextDue(keys))));
             overdue = counts;
         } finally {
             long end = ticker.getAsLong();
@@ -112,12 +129,23 @@ public final class JobMetrics implements Consumer<IdempotencyEvent> {
                         .count();
     }
 
+    private Instant findNextDue(List<PeriodicJob> keys) {
+        return keys.stream()
+                .map(job -> job.state() == PeriodicJob.State.RUNNING
+                        ? clock.instant()
+                        : job.nextDue().orElse(Instant.MAX))
+                .min(Instant::compareTo)
+                .orElseThrow();
+    }
+
     /**
      * Returns the metrics.
      *
      * @param gaps returns, for each job that follows its schedule, the time from its last run to its next tick
+     * @param overruns returns how far each running job is beyond its next due time, at a time of the ticker
      */
-    public List<Instrument> instruments(Supplier<Map<String, Duration>> gaps) {
+    public List<Instrument> instruments(
+            Supplier<Map<String, Duration>> gaps, LongFunction<Map<String, Duration>> overruns) {
         return List.of(
                 new Instrument(
                         "idempotent.job.period",
@@ -136,7 +164,22 @@ public final class JobMetrics implements Consumer<IdempotencyEvent> {
                         Kind.LONG_GAUGE,
                         "{key}",
                         "Keys of a job that are overdue, on all nodes; -1 if the database cannot tell",
-                        () -> series(name -> Optional.of(overdue.getOrDefault(name, UNKNOWN)))));
+                        () -> series(name -> Optional.of(overdueKeys(name)))),
+                new Instrument(
+                        "idempotent.job.overrun",
+                        Kind.DOUBLE_GAUGE,
+                        Metrics.SECONDS,
+                        "Time for which a run on this node has lasted since the next run was due",
+                        () -> inSeconds(overruns.apply(ticker.getAsLong()))));
+    }
+
+    private int overdueKeys(String name) {
+        Count count = overdue.get(name);
+        return count == null ? UNKNOWN : count.at(clock.instant());
+    }
+
+    private Map<Map<String, String>, Number> inSeconds(Map<String, Duration> byJob) {
+        return series(name -> Optional.of(Metrics.seconds(byJob.getOrDefault(name, Duration.ZERO))));
     }
 
     /** Returns a job's fixed period, or else the gap between the ticks of its timer. */

@@ -23,7 +23,7 @@ import io.idempotent.internal.protocol.call.Waiters;
 import io.idempotent.spi.Monitoring.InDoubt;
 import io.idempotent.spi.Renewal;
 
-/** Defines the metrics that {@link Telemetry} and {@link MicrometerMetrics} publish, except for the {@link JobMetrics}. It is thread-safe. */
+/** Defines the metrics that the library publishes, except for the {@link JobMetrics}. It is thread-safe. */
 public final class Metrics {
     static final String DURATION = "idempotent.call.duration";
     static final String DURATION_DESCRIPTION = "Duration of idempotent calls, by outcome";

@@ -80,7 +80,7 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
 
     private record Series(Instrument instrument, Map<String, String> attributes) {
         double value() {
-            return instrument.series().get().getOrDefault(attributes, 0).doubleValue();
+            return instrument.read(attributes);
         }
     }
 

@@ -176,8 +176,9 @@ class DatasourceDeploymentTest {
         try (Application application = Pools.start(Map.of(), Shelf.class, SeveralDatasourcesTest.Services.class)) {
             assertThat(application.bean(Monitoring.class).stores()).containsOnlyKeys("database");
             assertThat(application.bean(MeterRegistry.class).getMeters())
-                    .isNotEmpty()
-                    .noneMatch(meter -> meter.getId().toString().contains("datasource"));
+                    .filteredOn(meter -> meter.getId().toString().contains("datasource"))
+                    .extracting(meter -> meter.getId().getName())
+                    .containsExactly("idempotent.datasource.up");
         }
     }
 

@@ -70,7 +70,8 @@ public class MonitoringTest {
     private static final AttributeKey<String> OUTCOME = AttributeKey.stringKey("idempotent.outcome");
     private static final Pattern NAME = Pattern.compile("\\bidempotent_\\w+");
     private static final Pattern OUTCOMES = Pattern.compile("idempotent_outcome[=!]~?\\\\?\"([a-z_|]+)");
-    private static final Set<String> LABELS = Set.of("idempotent_operation", "idempotent_outcome", "idempotent_answer");
+    private static final Set<String> LABELS =
+            Set.of("idempotent_operation", "idempotent_outcome", "idempotent_answer", "idempotent_datasource");
 
     private final RedisProcess redis = RedisProcess.started();
     private Application application;
@@ -260,8 +261,8 @@ public class MonitoringTest {
                 .containsPattern("_count.*collect.*executed.*} 1.0");
         Set<String> emitted = names(scraped);
 
-        String dashboard = Dashboards.inSeconds(Files.readString(Path.of("..", "docs", "grafana.json")));
-        String alerts = Dashboards.inSeconds(Files.readString(Path.of("..", "docs", "alerts.yml")));
+        String dashboard = Dashboards.withCommonNames(Files.readString(Path.of("..", "docs", "grafana.json")));
+        String alerts = Dashboards.withCommonNames(Files.readString(Path.of("..", "docs", "alerts.yml")));
         assertThat(names(dashboard)).isSubsetOf(emitted);
         assertThat(names(alerts)).isNotEmpty().isSubsetOf(emitted);
         assertThat(families(dashboard))

@@ -248,6 +248,13 @@ class DatabasePerTenantTest {
         });
         Eventually.holds(PATIENCE, () -> health() == State.DEGRADED);
         assertThat(server.readiness.call().getStatus()).isEqualTo(HealthCheckResponse.Status.UP);
+        assertThat(server.scraped()).containsPattern("idempotent_datasource_up\\{.*} 1");
+
+        tenants.beforeConnecting("south", () -> {
+            throw new SQLException("Connection refused", "08001");
+        });
+        Pattern down = Pattern.compile("idempotent_datasource_up\\{.*} 0");
+        Eventually.holds(PATIENCE, () -> down.matcher(server.scraped()).find());
     }
 
     @Test

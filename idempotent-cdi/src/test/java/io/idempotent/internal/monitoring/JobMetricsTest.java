@@ -4,6 +4,7 @@ package io.idempotent.internal.monitoring;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +51,15 @@ class JobMetricsTest {
     }
 
     @Test
+    void readFromLongBeforeTheNextRun_noLongerShowsThatTheJobIsOnTime() {
+        Instant now = Instant.now();
+
+        assertThat(overdueAfter(State.WAITING, now.minusSeconds(60))).isEqualTo(0);
+        assertThat(overdueAfter(State.WAITING, now.minusSeconds(600))).isEqualTo(-1);
+        assertThat(overdueAfter(State.OVERDUE, now.minusSeconds(600))).isEqualTo(1);
+    }
+
+    @Test
     void keysOfAThrottle_areNotCounted() {
         assertThat(overdueAfter(metrics("1h"), State.OVERDUE)).isEqualTo(1);
         assertThat(overdueAfter(metrics("1h"), State.OVERDUE, State.WAITING)).isEqualTo(-1);
@@ -79,7 +89,17 @@ class JobMetricsTest {
                 .map(state -> new PeriodicJob(
                         "job", Duration.ZERO, state, Optional.empty(), Optional.empty(), Optional.empty()))
                 .toList());
-        return metrics.instruments(Map::of).stream()
+        return overdue(metrics);
+    }
+
+    private Number overdueAfter(State state, Instant nextDue) {
+        metrics.read(() -> List.of(new PeriodicJob(
+                "job", Duration.ZERO, state, Optional.empty(), Optional.of(nextDue), Optional.empty())));
+        return overdue(metrics);
+    }
+
+    private static Number overdue(JobMetrics metrics) {
+        return metrics.instruments(Map::of, now -> Map.of()).stream()
                 .filter(instrument -> instrument.name().equals("idempotent.job.overdue"))
                 .findFirst()
                 .orElseThrow()

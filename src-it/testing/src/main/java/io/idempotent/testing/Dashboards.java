@@ -20,7 +20,12 @@ public final class Dashboards {
     private static final Pattern BUCKET = Pattern.compile("idempotent_call_duration_seconds_bucket.*\\ble=\"([\\d.]+)");
     private static final String SECONDS = "idempotent_call_duration_seconds_";
     private static final String MILLISECONDS = "idempotent_call_duration_milliseconds_";
-    private static final Set<String> LABELS = Set.of("idempotent_operation", "idempotent_outcome", "idempotent_answer");
+    private static final Set<String> LABELS =
+            Set.of("idempotent_operation", "idempotent_outcome", "idempotent_answer", "idempotent_datasource");
+    private static final Pattern OF_MICROPROFILE = Pattern.compile("idempotent_(application|call_buckets_total)");
+
+    /** The text after this is a query of its own, which tells a zero from missing data. */
+    private static final Pattern FALLBACK = Pattern.compile(" or \\(0 \\* | unless on \\(\\) ");
 
     private Dashboards() {}
 
@@ -32,7 +37,7 @@ public final class Dashboards {
             assertFalse(queries.isEmpty(), file);
             for (MatchResult query : queries) {
                 assertAsksForBothUnits(query.group());
-                assertServed(inSeconds(query.group()), scraped);
+                FALLBACK.splitAsStream(withCommonNames(query.group())).forEach(part -> assertServed(part, scraped));
             }
         }
         assertEquals(
@@ -44,9 +49,12 @@ public final class Dashboards {
                         .toList());
     }
 
-    /** Replaces the name that Micrometer's OTLP registry gives the duration of calls with the name that others give it. */
-    public static String inSeconds(String queries) {
-        return queries.replace(MILLISECONDS, SECONDS);
+    /**
+     * Replaces the name that Micrometer's OTLP registry gives the duration of calls with the name that others give it, and
+     * removes the names that only MicroProfile Metrics has.
+     */
+    public static String withCommonNames(String queries) {
+        return OF_MICROPROFILE.matcher(queries.replace(MILLISECONDS, SECONDS)).replaceAll("");
     }
 
     /** Asserts that a query selects the same series in both units, and converts a quantile of milliseconds to seconds. */

@@ -188,7 +188,10 @@ final class LibraryStarter {
         StartupReport report = reportStartup(stores, operations);
 
         Datasources datasources = stores.datasources();
-        DatasourceStatus status = new DatasourceStatus(datasources, DaemonThreads.of(server, "datasources"));
+        DatasourceStatus status = new DatasourceStatus(
+                datasources,
+                DaemonThreads.of(server, "datasources"),
+                settings.reconcile().interval());
         IdempotencyRecords records = new DatasourceRecords(datasources, status);
         MonitoringSetup monitors = new MonitoringSetup(server, settings, stores, operations, status, report, telemetry);
         monitors.watchJobs(background, records);
@@ -253,7 +256,7 @@ final class LibraryStarter {
     private void startDatasources(Datasources datasources, DatasourceStatus status, Background background) {
         resources.addAll(0, List.of(datasources, status));
         datasources.startOn(background);
-        status.startOn(background, settings.reconcile().interval());
+        status.startOn(background);
     }
 
     private Waiters createWaiters() {

@@ -16,6 +16,8 @@ import io.idempotent.internal.monitoring.ActivityLog;
 import io.idempotent.internal.monitoring.Instrument;
 import io.idempotent.internal.monitoring.JobMetrics;
 import io.idempotent.internal.monitoring.Metrics;
+import io.idempotent.internal.monitoring.MicroProfileMetrics;
+import io.idempotent.internal.monitoring.MicroProfileMetricsLookup;
 import io.idempotent.internal.monitoring.MicrometerMetrics;
 import io.idempotent.internal.monitoring.NodeMonitoring;
 import io.idempotent.internal.monitoring.StoreStatus;
@@ -33,7 +35,8 @@ import io.idempotent.spi.Monitoring;
 
 /**
  * Connects the events and metrics of one application to those who watch them: the activity log, the operators' console,
- * OpenTelemetry and Micrometer. The last two are optional, so their adapters are created only if their API is present.
+ * OpenTelemetry, Micrometer and MicroProfile Metrics. The last three are optional, so their adapters are created only
+ * if their API is present.
  */
 public final class MonitoringSetup {
     private static final Clock CLOCK = Clock.systemUTC();
@@ -43,6 +46,7 @@ public final class MonitoringSetup {
     private final DatasourceStatus status;
     private final Optional<Telemetry> telemetry;
     private final Optional<MicrometerMetrics> micrometer;
+    private final Optional<MicroProfileMetrics> microProfile;
     private final NodeMonitoring node;
     private final JobMetrics jobs;
     private final EventPublisher events;
@@ -63,10 +67,12 @@ public final class MonitoringSetup {
                 settings.usesMicrometer() && ServerLookup.hasClass("io.micrometer.core.instrument.MeterRegistry")
                         ? MicrometerMetrics.of(server, telemetry.isPresent())
                         : Optional.empty();
+        this.microProfile =
+                settings.usesMicroProfileMetrics() ? MicroProfileMetricsLookup.find(server) : Optional.empty();
         this.node =
                 new NodeMonitoring(storeName(settings), this::storeStatus, isRedisUp(stores), report::deployed, CLOCK);
         this.jobs = new JobMetrics(operations.byName(), CLOCK, System::nanoTime);
-        this.events = server.events(createMonitors(settings), micrometer);
+        this.events = server.events(createMonitors(settings), listRegistries());
     }
 
     private static String storeName(Settings settings) {
@@ -110,8 +116,16 @@ public final class MonitoringSetup {
         return monitors;
     }
 
+    /** Lists the adapters that get each event after the observers, which may record the same timer. */
+    private List<Consumer<IdempotencyEvent>> listRegistries() {
+        List<Consumer<IdempotencyEvent>> registries = new ArrayList<>();
+        micrometer.ifPresent(registries::add);
+        microProfile.ifPresent(registries::add);
+        return registries;
+    }
+
     private boolean hasMetrics() {
-        return telemetry.isPresent() || micrometer.isPresent();
+        return telemetry.isPresent() || micrometer.isPresent() || microProfile.isPresent();
     }
 
     Monitoring monitoring() {
@@ -139,7 +153,8 @@ public final class MonitoringSetup {
                         renewals,
                         isRedisUp(stores)));
         instruments.addAll(status.instruments(operations.byName().keySet()));
-        instruments.addAll(jobs.instruments(drivers.ticks()::gaps));
+        instruments.addAll(
+                jobs.instruments(drivers.ticks()::gaps, drivers.running().jobs()::overruns));
         return instruments;
     }
 
@@ -147,6 +162,10 @@ public final class MonitoringSetup {
     void publish(List<Instrument> instruments, Background background, List<AutoCloseable> resources) {
         telemetry.ifPresent(present -> resources.addAll(present.observe(instruments)));
         micrometer.ifPresent(present -> {
+            resources.add(present);
+            present.observe(instruments, background);
+        });
+        microProfile.ifPresent(present -> {
             resources.add(present);
             present.observe(instruments, background);
         });

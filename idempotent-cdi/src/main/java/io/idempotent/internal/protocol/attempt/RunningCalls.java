@@ -21,13 +21,16 @@ public final class RunningCalls {
 
     private final Set<Attempt> attempts = threads.keySet();
     private final OpenRequests requests = new OpenRequests();
+    private final RunningJobs jobs = new RunningJobs();
 
     public void add(Attempt attempt) {
         threads.put(attempt, Thread.currentThread());
+        jobs.add(attempt);
     }
 
     void remove(Attempt attempt) {
         attempts.remove(attempt);
+        jobs.remove(attempt);
     }
 
     /** Removes the attempts that have lost their key or exceeded {@code maximumHold}, since they may never end. */
@@ -52,6 +55,10 @@ public final class RunningCalls {
 
     public boolean isEmpty() {
         return attempts.isEmpty();
+    }
+
+    public RunningJobs jobs() {
+        return jobs;
     }
 
     public OpenRequests requests() {

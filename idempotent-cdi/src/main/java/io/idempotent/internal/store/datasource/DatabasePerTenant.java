@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 import io.idempotent.IdempotencyRecords;
-import io.idempotent.internal.monitoring.StoreStatus;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.store.datasource.database.DeferredStore;
 import io.idempotent.internal.store.datasource.database.OpenDatabase;
@@ -170,7 +169,7 @@ public final class DatabasePerTenant implements Databases {
     }
 
     @Override
-    public StoreStatus status() {
+    public TenantOverview status() {
         return overview;
     }
 

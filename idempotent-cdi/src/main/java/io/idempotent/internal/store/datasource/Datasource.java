@@ -61,19 +61,37 @@ public final class Datasource {
         return responded && (probe.end().isDone() || System.nanoTime() - probe.beganAt() < TIMEOUT.toNanos());
     }
 
-    /** Starts to check whether the database responds, unless the previous check is still running. */
-    synchronized Future<?> probe(Executor threads) {
+    boolean hasRespondedWithin(Duration time) {
+        return tables.filter(sql -> sql.database().hasRespondedWithin(time)).isPresent();
+    }
+
+    /**
+     * Returns whether this node reaches the database, or that of any tenant. A probe can fail because the pool is busy, so
+     * any other statement that has succeeded within the given time counts, too.
+     */
+    boolean isReachable(Duration time) {
+        return databases instanceof DatabasePerTenant tenants
+                ? tenants.status().isAnyReachable(time)
+                : isUp() || hasRespondedWithin(time);
+    }
+
+    /**
+     * Starts to check whether the database responds, unless the previous check is still running.
+     *
+     * @param afterwards runs on the probe's thread, after the check
+     */
+    synchronized Future<?> probe(Executor threads, Runnable afterwards) {
         if (last.end().isDone()
                 && databases instanceof OneDatabase one
                 && one.ifOpen().isPresent()) {
-            last = new Probe(CompletableFuture.runAsync(this::check, threads), System.nanoTime());
+            last = new Probe(CompletableFuture.runAsync(() -> check(afterwards), threads), System.nanoTime());
         }
         return last.end();
     }
 
-    private void check() {
+    private void check(Runnable afterwards) {
         responded = databases.status().state() == State.UP;
-        identify();
+        afterwards.run();
     }
 
     /** Reads the identity of the database, unless it is known. After a failure, the next probe tries again. */

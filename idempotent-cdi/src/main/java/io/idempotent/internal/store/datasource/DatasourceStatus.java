@@ -4,6 +4,7 @@ package io.idempotent.internal.store.datasource;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,28 +37,50 @@ public final class DatasourceStatus implements StoreStatus, AutoCloseable {
      */
     private static final Duration PATIENCE = Duration.ofMillis(500);
 
+    /** An outage must show soon, even if the application scans for expired leases rarely. */
+    private static final Duration MAX_INTERVAL = Duration.ofSeconds(10);
+
     private static final String DATASOURCE = "idempotent.datasource";
 
     private final Datasources datasources;
     private final ExecutorService threads;
+    private final Duration interval;
 
-    public DatasourceStatus(Datasources datasources, DaemonThreads threads) {
+    /** Whether anything has read the metric. Some servers have an {@code OpenTelemetry} bean that exports nothing. */
+    private volatile boolean isPublished;
+
+    public DatasourceStatus(Datasources datasources, DaemonThreads threads, Duration scanInterval) {
         this.datasources = datasources;
         this.threads = threads.unbounded();
+        this.interval = Collections.min(List.of(scanInterval, MAX_INTERVAL));
     }
 
     /** Probes the databases periodically, for the metrics. */
-    public void startOn(Background background, Duration interval) {
-        background.repeatWhen(datasources::hasNamed, "The probe of the datasources", interval, this::beginProbes);
+    public void startOn(Background background) {
+        background.repeatWhen(this::isProbeDue, "The probe of the datasources", interval, this::beginProbes);
+    }
+
+    /** A single datasource is probed only for its metric, and only if no other statement shows that it responds. */
+    private boolean isProbeDue() {
+        return datasources.hasNamed()
+                || (isPublished
+                        && datasources.all().stream()
+                                .anyMatch(only -> !only.isUp() || !only.hasRespondedWithin(interval.multipliedBy(2))));
     }
 
     private List<Future<?>> beginProbes() {
         try {
             return datasources.all().stream()
-                    .<Future<?>>map(each -> each.probe(threads))
+                    .<Future<?>>map(each -> each.probe(threads, () -> identifyAmongSeveral(each)))
                     .toList();
         } catch (RejectedExecutionException stopping) {
             return List.of();
+        }
+    }
+
+    private void identifyAmongSeveral(Datasource datasource) {
+        if (datasources.hasNamed()) {
+            datasource.identify();
         }
     }
 
@@ -119,7 +142,7 @@ public final class DatasourceStatus implements StoreStatus, AutoCloseable {
                 datasources.distinct().stream().flatMap(each -> each.databases().inDoubtAtLastRound().stream()));
     }
 
-    /** Returns the metrics that name datasources. They have no values unless an operation names a datasource. */
+    /** Returns the metrics that name datasources. */
     public List<Instrument> instruments(Iterable<String> operations) {
         return List.of(
                 new Instrument(
@@ -127,7 +150,7 @@ public final class DatasourceStatus implements StoreStatus, AutoCloseable {
                         Instrument.Kind.LONG_GAUGE,
                         "",
                         "1 if the datasource responds; 0 if its calls are rejected",
-                        () -> datasources.hasNamed() ? availability() : Map.of()),
+                        this::availability),
                 new Instrument(
                         "idempotent.datasource.operation",
                         Instrument.Kind.LONG_GAUGE,
@@ -137,8 +160,11 @@ public final class DatasourceStatus implements StoreStatus, AutoCloseable {
     }
 
     private Map<Map<String, String>, Number> availability() {
+        isPublished = true;
+        Duration recently = interval.multipliedBy(3);
         return datasources.all().stream()
-                .collect(Collectors.toMap(each -> Map.of(DATASOURCE, each.name().name()), each -> each.isUp() ? 1 : 0));
+                .collect(Collectors.toMap(
+                        each -> Map.of(DATASOURCE, each.name().name()), each -> each.isReachable(recently) ? 1 : 0));
     }
 
     private Map<Map<String, String>, Number> assignments(Iterable<String> operations) {

@@ -4,6 +4,7 @@ package io.idempotent.internal.store.sql;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -67,6 +68,7 @@ public final class SqlDatabase implements Session.Runner {
     private final AwaitedKeys awaitedKeys = new AwaitedKeys();
     private final GroupQueue<ReservationWriter, Map<Owner, Insertion>> groups;
     private final AtomicInteger isolation = new AtomicInteger();
+    private volatile long respondedAt = System.nanoTime();
 
     // The following fields are set at startup, before any call.
     private volatile Statements statements;
@@ -553,7 +555,13 @@ public final class SqlDatabase implements Session.Runner {
     }
 
     void responded() {
+        respondedAt = System.nanoTime();
         failures.responded();
+    }
+
+    /** Returns whether any statement of the library has succeeded within the given time. */
+    public boolean hasRespondedWithin(Duration time) {
+        return System.nanoTime() - respondedAt < time.toNanos();
     }
 
     FailureLog failures() {

@@ -44,6 +44,7 @@ import io.idempotent.spi.HttpSettings;
  * @param records whether keys are stored and shown in clear text
  * @param encryption the keys that encrypt stored outcomes
  * @param usesMicrometer whether a {@code MeterRegistry} bean gets the metrics
+ * @param usesMicroProfileMetrics whether the registry of MicroProfile Metrics gets the metrics
  * @param http how requests with an idempotency key are handled
  * @param replays how responses are replayed if the application's JAX-RS providers can change them
  * @param hasOneFormIdPerRequest whether all Faces forms of a response get the same id, as in 1.6.0
@@ -78,6 +79,7 @@ public record Settings(
         Records records,
         EncryptionKeys encryption,
         boolean usesMicrometer,
+        boolean usesMicroProfileMetrics,
         HttpSettings http,
         Replays replays,
         boolean hasOneFormIdPerRequest,

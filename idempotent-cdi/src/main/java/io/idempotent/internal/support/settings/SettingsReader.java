@@ -254,6 +254,7 @@ public final class SettingsReader {
                         readFlag("idempotent.records.store-keys", true), readFlag("idempotent.records.show-keys")),
                 readEncryptionKeys(EncryptionKeys.SETTING),
                 readFlag("idempotent.micrometer.enabled", true),
+                readFlag("idempotent.microprofile-metrics.enabled"),
                 readHttp(maxResult, deprecated),
                 new Settings.Replays(
                         readFlag(SaferDefault.EXACT_REPLAY),

@@ -81,6 +81,21 @@ public final class TenantOverview implements StoreStatus {
         return isAny(Health.UP) ? State.DEGRADED : State.DOWN;
     }
 
+    /**
+     * Returns false if the background runs find all databases down, and none has responded to any other statement within
+     * the given time. This method queries no database.
+     */
+    public boolean isAnyReachable(Duration time) {
+        return !areAllDown()
+                || tenants.known().stream()
+                        .flatMap(database -> database.ifOpen().stream())
+                        .anyMatch(open -> open.sql().database().hasRespondedWithin(time));
+    }
+
+    private boolean areAllDown() {
+        return !isAny(Health.UP) && (isAny(Health.DOWN) || tenants.isListMissing());
+    }
+
     private boolean isAny(Health health) {
         return tenants.known().stream().anyMatch(database -> database.health() == health);
     }
@@ -132,7 +147,7 @@ public final class TenantOverview implements StoreStatus {
         } catch (InterruptedException interrupted) {
             throw unavailable(interrupted);
         }
-        if (!isAny(Health.UP) && (isAny(Health.DOWN) || tenants.isListMissing())) {
+        if (areAllDown()) {
             throw unavailable(new IllegalStateException("No tenant's database responds; the log has the reasons"));
         }
         return all;
