@@ -45,6 +45,11 @@ need_galera() {
   [[ -x /usr/sbin/mariadbd && -f /usr/lib/galera/libgalera_smm.so ]] || from_debian galera-4 mariadb-server-core
 }
 
+# The tests start a Prometheus of their own on loopback, and do not use the package's service.
+need_prometheus() {
+  { command -v prometheus && command -v promtool; } >/dev/null || from_debian prometheus
+}
+
 need_twemproxy() {
   [[ -x /usr/sbin/nutcracker ]] || from_debian nutcracker
 }
