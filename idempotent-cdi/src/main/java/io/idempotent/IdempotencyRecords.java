@@ -31,7 +31,7 @@ public interface IdempotencyRecords {
      * @param operation the operation's name
      * @param tenant the tenant, if there are tenants
      * @param caller the caller's name, if keys are scoped to the caller: under {@link Idempotent#includePrincipal()},
-     *     and for keys from a request header, where an unauthenticated caller has an empty name
+     *     and for keys from a request header. Pass {@code Optional.empty()} for an unauthenticated caller
      * @param key the parts of the key, in order, and with the same types as in the call. The number 7 and the string
      *     "7" are different keys, but you can pass an enum constant by its name. Literal text around an expression in
      *     the annotation is a part, too. Pass no parts for a job without a key

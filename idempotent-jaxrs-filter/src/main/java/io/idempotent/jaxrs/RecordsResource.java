@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Clock;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -38,12 +39,17 @@ import jakarta.ws.rs.core.UriInfo;
 import io.idempotent.IdempotencyException;
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
+import io.idempotent.PeriodicJob;
 import io.idempotent.Refusal;
 import io.idempotent.ResultNotStorableException;
+import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.bridge.ConsoleData;
+import io.idempotent.internal.bridge.RecordDetails;
 import io.idempotent.jaxrs.internal.problem.ProblemDocument;
 import io.idempotent.jaxrs.internal.records.ConsolePage;
 import io.idempotent.jaxrs.internal.records.Operators;
 import io.idempotent.jaxrs.internal.records.RecordsJson;
+import io.idempotent.jaxrs.internal.records.SearchJson;
 import io.idempotent.spi.Monitoring;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +75,8 @@ public class RecordsResource {
     private static final int MOST = 1000;
     private static final int USUAL = 100;
     private static final int LARGEST_BODY = 1_048_576;
+    private static final String CHANGED = "The record has changed; read it again.";
+    private static final String SEARCH_BY_PART = "search-by-part";
     private static final String CHILD_KEY = "child-key";
     private static final Set<String> STEPS =
             Set.of("free", "happened", "happened-without-result", "ask-again", "run-again", "erase", CHILD_KEY);
@@ -103,12 +111,34 @@ public class RecordsResource {
         }
         return switch (below(path)) {
             case "" -> respond(() -> list(state == null ? "in-doubt" : state, most));
-            case "jobs" ->
+            case "jobs" -> respond(() -> listJobs(count(most)));
+            case "activity" ->
                 respond(() ->
-                        RecordsJson.ofJobs(lookUpBean(IdempotencyRecords.class).jobs(count(most))));
-            case "activity" -> respond(() -> RecordsJson.of(lookUpBean(Monitoring.class), CLOCK.instant()));
-            default -> throw new NotFoundException();
+                        RecordsJson.of(lookUpBean(Monitoring.class), console().countLastHour(), CLOCK.instant()));
+            default -> respond(() -> readDetails(below(path)));
         };
+    }
+
+    private static JsonObject listJobs(int most) {
+        return RecordsJson.ofJobs(lookUpBean(IdempotencyRecords.class).jobs(most), RecordsResource::hasFailed);
+    }
+
+    /** A run that has rolled back leaves its job overdue, so only the record of such a job is read again. */
+    private static boolean hasFailed(PeriodicJob job) {
+        boolean hasRolledBack = job.state() == PeriodicJob.State.OVERDUE
+                && job.record()
+                        .flatMap(last -> console().readDetails(last.id()))
+                        .filter(RecordDetails::hasFailed)
+                        .isPresent();
+        return hasRolledBack || job.record().flatMap(IdempotencyRecord::failure).isPresent();
+    }
+
+    private static JsonObject readDetails(String path) {
+        String[] steps = path.split("/", -1);
+        if (steps.length != 2 || !steps[1].equals("details")) {
+            throw new NotFoundException();
+        }
+        return RecordsJson.of(console().readDetails(steps[0]).orElseThrow(() -> new IllegalStateException(CHANGED)));
     }
 
     /** Parses the query parameter that limits the number of records. Returns 0 if it is not a valid number. */
@@ -135,7 +165,7 @@ public class RecordsResource {
      * in URLs.
      *
      * @param place must be {@code records}
-     * @param path {@code search}, or a record's id followed by an action
+     * @param path {@code search}, {@code search-by-part}, or a record's id followed by an action
      * @param caller the caller, who must be an operator
      * @param headers the request's headers, which must include {@code X-Requested-By} as protection against CSRF
      * @param body a JSON object
@@ -150,7 +180,7 @@ public class RecordsResource {
             @Nullable InputStream body) {
         String operator = Operators.require(caller);
         String[] steps = below(path).split("/", -1);
-        boolean isSearch = steps.length == 1 && steps[0].equals("search");
+        boolean isSearch = steps.length == 1 && (steps[0].equals("search") || steps[0].equals(SEARCH_BY_PART));
         if (place.equals(CONSOLE) || (!isSearch && !(steps.length == 2 && STEPS.contains(steps[1])))) {
             throw new NotFoundException();
         }
@@ -162,7 +192,7 @@ public class RecordsResource {
             return problem(415, "Send application/json.");
         }
         if (isSearch) {
-            return respond(() -> findRecords(read(body)));
+            return respond(() -> steps[0].equals(SEARCH_BY_PART) ? findByKeyPart(read(body)) : findRecords(read(body)));
         }
         if (steps[1].equals(CHILD_KEY)) {
             return respond(() -> findChildKey(steps[0], read(body)));
@@ -182,11 +212,19 @@ public class RecordsResource {
     private static JsonObject findChildKey(String id, JsonObject request) {
         String childKey = lookUpBean(IdempotencyRecords.class)
                 .childKey(id, requireText(request, "name"))
-                .orElseThrow(() -> new IllegalStateException("The record has changed; read it again."));
+                .orElseThrow(() -> new IllegalStateException(CHANGED));
         return ProblemDocument.JSON
                 .createObjectBuilder()
                 .add("childKey", childKey)
                 .build();
+    }
+
+    private static JsonObject findByKeyPart(JsonObject request) {
+        int most = count(Objects.toString(request.get("most"), null));
+        if (most == 0) {
+            throw new IllegalArgumentException("The request needs 'most' as a number from 1 on, or not at all.");
+        }
+        return SearchJson.of(console().findByKeyPart(requireText(request, "part"), most));
     }
 
     private static JsonObject findRecords(JsonObject request) {
@@ -196,14 +234,9 @@ public class RecordsResource {
         }
         String operation = requireText(request, "operation");
         IdempotencyRecords records = lookUpBean(IdempotencyRecords.class);
-        // If the operator names no caller, also search under the empty caller name. An API without authentication
-        // stores its header keys under that name.
-        List<Optional<String>> callers = text(request, "caller")
-                .map(name -> List.of(Optional.of(name)))
-                .orElse(List.of(Optional.empty(), Optional.of("")));
+        Optional<String> caller = text(request, "caller");
         List<IdempotencyRecord> found = RecordsJson.keys(key.asJsonArray()).stream()
-                .flatMap(parts -> callers.stream()
-                        .flatMap(caller -> records.find(operation, text(request, "tenant"), caller, parts).stream()))
+                .flatMap(parts -> records.find(operation, text(request, "tenant"), caller, parts).stream())
                 .limit(1)
                 .toList();
         if (found.isEmpty() && key.asJsonArray().isEmpty()) {
@@ -281,6 +314,10 @@ public class RecordsResource {
         return Response.fromResponse(ProblemDocument.of(status, detail))
                 .header(HttpHeaders.CACHE_CONTROL, NO_STORE)
                 .build();
+    }
+
+    private static ConsoleData console() {
+        return lookUpBean(Bridge.class).console();
     }
 
     private static <T> T lookUpBean(Class<T> type) {

@@ -49,6 +49,9 @@ public interface Bridge extends Attempts {
     /** Returns whether the application has configured Redis, or has a client bean. This does not start the library. */
     boolean usesRedisson();
 
+    /** Returns the data of the operator console. */
+    ConsoleData console();
+
     /** Returns the deployment's one instance of a class of the HTTP jar, which the first call creates. */
     <T> T shared(Class<T> type, Supplier<T> factory);
 }

@@ -24,6 +24,7 @@ import jakarta.interceptor.Interceptor;
 
 import io.idempotent.AnonymousAccess;
 import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.bridge.ConsoleData;
 import io.idempotent.internal.cdi.check.BeanMethod;
 import io.idempotent.internal.cdi.check.ReachedCode;
 import io.idempotent.internal.cdi.lookup.CdiLookup;
@@ -58,6 +59,7 @@ public class HttpBridge implements Bridge {
     private final Supplier<CdiLookup> server;
     private final Map<Class<?>, Object> shared = new ConcurrentHashMap<>();
     private final RequestState state;
+    private final ConsoleData console;
     private final Queue<Runnable> postponedChecks = new ConcurrentLinkedQueue<>();
     private volatile boolean hasStarted;
     private volatile @Nullable Findings findings;
@@ -84,6 +86,7 @@ public class HttpBridge implements Bridge {
         this.library = runtime::library;
         this.server = runtime::lookup;
         this.state = state;
+        this.console = new ConsoleBridge(runtime);
     }
 
     @Override
@@ -171,6 +174,11 @@ public class HttpBridge implements Bridge {
     @Override
     public boolean recognizesRetries() {
         return allSettings().replays().recognizesRetries();
+    }
+
+    @Override
+    public ConsoleData console() {
+        return console;
     }
 
     @Override

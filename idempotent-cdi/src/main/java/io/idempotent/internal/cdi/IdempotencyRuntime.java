@@ -23,7 +23,6 @@ import io.idempotent.AfterCommitTasks;
 import io.idempotent.DocumentNumbers;
 import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyContext;
-import io.idempotent.IdempotencyRecords;
 import io.idempotent.internal.cdi.builder.OperationBuilders;
 import io.idempotent.internal.cdi.check.Components;
 import io.idempotent.internal.cdi.check.DeployedApplication;
@@ -44,6 +43,7 @@ import io.idempotent.internal.monitoring.LateMonitoring;
 import io.idempotent.internal.protocol.attempt.Attempt;
 import io.idempotent.internal.protocol.attempt.RunningContext;
 import io.idempotent.internal.store.memory.MemoryStore;
+import io.idempotent.internal.store.sql.admin.OperatorRecords;
 import io.idempotent.internal.support.platform.GlassFish;
 import io.idempotent.internal.support.platform.Helidon;
 import io.idempotent.internal.support.platform.Quarkus;
@@ -310,7 +310,7 @@ public class IdempotencyRuntime {
                 .next(series);
     }
 
-    IdempotencyRecords createRecords() {
+    OperatorRecords createRecords() {
         if (library.started().stores().datasources().all().isEmpty()) {
             throw withoutDatasource("Records for operators");
         }
@@ -332,9 +332,10 @@ public class IdempotencyRuntime {
 
     Monitoring createMonitoring() {
         return library.startOnce()
-                .map(Library::monitoring)
-                .orElseGet(() -> new LateMonitoring(
-                        () -> library.startOnce().map(Library::monitoring).orElseGet(MonitoringSetup::withoutStores)));
+                .<Monitoring>map(Library::monitoring)
+                .orElseGet(() -> new LateMonitoring(() -> library.startOnce()
+                        .<Monitoring>map(Library::monitoring)
+                        .orElseGet(MonitoringSetup::withoutStores)));
     }
 
     Idempotency createIdempotency() {

@@ -8,6 +8,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.idempotent.IdempotencyEvent;
 import io.idempotent.IdempotencyEvent.Outcome;
@@ -66,7 +68,10 @@ public final class NodeMonitoring implements Monitoring, Consumer<IdempotencyEve
     private final Optional<BooleanSupplier> isRedisUp;
     private final Supplier<List<Deployed>> deployed;
     private final Clock clock;
-    private final Map<String, Deque<Minute>> operations = new HashMap<>();
+    private final Map<String, Deque<Tally>> operations = new HashMap<>();
+
+    /** The calls of one operation and minute, and how many of them had each outcome. */
+    public record Tally(Minute minute, Map<Outcome, Integer> outcomes) {}
 
     /**
      * Creates an instance with empty counts. Calls are counted only if their events are passed to {@link #accept}.
@@ -136,21 +141,37 @@ public final class NodeMonitoring implements Monitoring, Consumer<IdempotencyEve
     private synchronized void add(IdempotencyEvent event) {
         boolean hasPlace = operations.size() < MAX_OPERATIONS || operations.containsKey(event.operation());
         String operation = hasPlace ? event.operation() : OTHERS;
-        Deque<Minute> minutes = operations.computeIfAbsent(operation, first -> new ArrayDeque<>());
+        Deque<Tally> minutes = operations.computeIfAbsent(operation, first -> new ArrayDeque<>());
         Instant present = minute();
-        Minute last = minutes.peekLast();
-        Minute before = last != null && last.at().equals(present)
+        Tally last = minutes.peekLast();
+        Tally tally = last != null && last.minute().at().equals(present)
                 ? minutes.removeLast()
-                : new Minute(operation, present, 0, 0, 0);
-        minutes.addLast(new Minute(
+                : new Tally(new Minute(operation, present, 0, 0, 0), new EnumMap<>(Outcome.class));
+        tally.outcomes().merge(event.outcome(), 1, Integer::sum);
+        Minute before = tally.minute();
+        Minute after = new Minute(
                 operation,
                 present,
                 before.calls() + 1,
                 before.duplicates() + (DUPLICATES.contains(event.outcome()) ? 1 : 0),
-                before.failures() + (isFailure(event) ? 1 : 0)));
+                before.failures() + (isFailure(event) ? 1 : 0));
+        minutes.addLast(new Tally(after, tally.outcomes()));
         if (minutes.size() > MINUTES) {
             minutes.removeFirst();
         }
+    }
+
+    /** Changes the outcome of an operation's last replay, whose event had fired before its caller was rejected. */
+    public synchronized void recountReplayAsRejected(String operation) {
+        Stream.ofNullable(operations.get(operations.containsKey(operation) ? operation : OTHERS))
+                .flatMap(Deque::stream)
+                .map(Tally::outcomes)
+                .filter(outcomes -> outcomes.getOrDefault(Outcome.REPLAYED, 0) > 0)
+                .reduce((earlier, later) -> later)
+                .ifPresent(outcomes -> {
+                    outcomes.merge(Outcome.REPLAYED, -1, Integer::sum);
+                    outcomes.merge(Outcome.REFUSED, 1, Integer::sum);
+                });
     }
 
     private static boolean isFailure(IdempotencyEvent event) {
@@ -163,12 +184,19 @@ public final class NodeMonitoring implements Monitoring, Consumer<IdempotencyEve
     }
 
     @Override
-    public synchronized List<Minute> lastHour() {
+    public List<Minute> lastHour() {
+        return tallyLastHour().stream().map(Tally::minute).toList();
+    }
+
+    /** Returns the minutes of {@link #lastHour}, each with a snapshot of its outcomes. */
+    public synchronized List<Tally> tallyLastHour() {
         Instant hourAgo = minute().minus(MINUTES, ChronoUnit.MINUTES);
         return operations.values().stream()
                 .flatMap(Deque::stream)
-                .filter(minute -> minute.at().isAfter(hourAgo))
-                .sorted(Comparator.comparing(Minute::at).thenComparing(Minute::operation))
+                .filter(tally -> tally.minute().at().isAfter(hourAgo))
+                .map(tally -> new Tally(tally.minute(), Map.copyOf(tally.outcomes())))
+                .sorted(Comparator.comparing(
+                        Tally::minute, Comparator.comparing(Minute::at).thenComparing(Minute::operation)))
                 .toList();
     }
 }

@@ -8,7 +8,8 @@
  * each database. The two exceptions in this package only let a remote client read a rejection from release 1.5.0 or
  * older.
  *
- * <p>This group may use {@code monitoring}, {@code tx}, {@code protocol}, {@code value} and {@code support}.
+ * <p>This group may use {@code monitoring}, {@code tx}, {@code protocol}, {@code value}, {@code bridge} and
+ * {@code support}.
  *
  * <p>Internal: may change any day.
  */

@@ -37,6 +37,9 @@ import io.idempotent.PeriodicJob;
 import io.idempotent.Reconciles;
 import io.idempotent.Recovery;
 import io.idempotent.StoreUnavailableException;
+import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.bridge.ConsoleData;
+import io.idempotent.internal.bridge.SearchResult;
 import io.idempotent.spi.Monitoring;
 import io.idempotent.spi.Monitoring.State;
 import io.idempotent.spi.Reconciler;
@@ -189,6 +192,10 @@ class SeveralDatasourcesTest {
         return application.bean(Probes.class).readiness.call().getStatus();
     }
 
+    private static ConsoleData console() {
+        return application.bean(Bridge.class).console();
+    }
+
     private static IdempotencyRecords records() {
         return application.bean(IdempotencyRecords.class);
     }
@@ -326,6 +333,12 @@ class SeveralDatasourcesTest {
         assertThat(ofDefault.id()).doesNotContain("~");
         assertThat(ofDefault.datasource()).isEmpty();
         assertThat(named.datasource()).contains("lending");
+        SearchResult found = console().findByKeyPart(id, 10);
+        assertThat(found.calls())
+                .extracting(call -> call.record().id())
+                .containsExactlyInAnyOrder(ofDefault.id(), named.id());
+        assertThat(found.calls()).contains(console().readDetails(named.id()).orElseThrow());
+        assertThat(found.gaps()).isEmpty();
 
         assertThat(records().runAgain(named.id(), "ann", "lost")).isTrue();
         desk.shelve(id, () -> books.write(id));
@@ -423,6 +436,9 @@ class SeveralDatasourcesTest {
         assertThat(application.bean(Monitoring.class).stores())
                 .contains(entry("database", State.DEGRADED), entry("database:loans", State.DOWN));
         assertThatThrownBy(() -> find("lend")).isInstanceOf(IdempotencyException.class);
+        SearchResult found = console().findByKeyPart(id, 10);
+        assertThat(found.calls()).hasSize(1);
+        assertThat(found.gaps()).extracting(SearchResult.Gap::reason).containsExactly(SearchResult.Reason.UNAVAILABLE);
         assertThat(readiness()).isEqualTo(HealthCheckResponse.Status.UP);
 
         books.goDown();

@@ -34,6 +34,9 @@ import io.idempotent.IdempotentOperation;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.operators.MonitoringTest;
+import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.bridge.ConsoleData;
+import io.idempotent.internal.bridge.SearchResult;
 import io.idempotent.spi.Monitoring;
 import io.idempotent.spi.Monitoring.State;
 import io.idempotent.spi.TenantDatabases;
@@ -285,7 +288,19 @@ class DatabasePerTenantTest {
             return null;
         };
 
+        ConsoleData console = application.bean(Bridge.class).console();
+        SearchResult ofBoth = console.findByKeyPart("lost", 10);
+        assertThat(ofBoth.calls())
+                .hasSize(2)
+                .allMatch(call -> console.readDetails(call.record().id()).isPresent());
+        assertThat(ofBoth.gaps()).isEmpty();
+
         tenants.beforeConnecting("north", outage);
+        SearchResult ofSouth = console.findByKeyPart("lost", 10);
+        assertThat(ofSouth.calls()).hasSize(1);
+        assertThat(ofSouth.gaps())
+                .extracting(SearchResult.Gap::reason)
+                .containsExactly(SearchResult.Reason.UNAVAILABLE);
         Eventually.holds(PATIENCE, () -> health() == State.DEGRADED);
         assertThatThrownBy(() -> book("north")).isInstanceOf(StoreUnavailableException.class);
         assertThat(records.inDoubt(10)).extracting(IdempotencyRecord::tenant).containsExactly(Optional.of("south"));

@@ -10,10 +10,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 
+import io.idempotent.Durability;
 import io.idempotent.Idempotency;
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.jaxrs.fixtures.DoubtDesk;
@@ -158,8 +161,7 @@ class RecordsResourceTest extends AbstractHttpTest {
                 .key("job")
                 .run(() -> {});
 
-        JsonObject job =
-                json(get(OPERATOR, RECORDS + "/jobs")).getJsonArray("jobs").getJsonObject(0);
+        JsonObject job = readJob("collect");
 
         assertThat(job.getString("state")).isEqualTo("waiting");
         assertThat(job.getInt("periodMillis")).isEqualTo(3_600_000);
@@ -189,6 +191,95 @@ class RecordsResourceTest extends AbstractHttpTest {
                 .isBefore(Instant.parse(after.getString("now")).plusSeconds(1));
     }
 
+    @Test
+    void activity_countsRejectionsApartFromRunsAndReplays() throws Exception {
+        JsonObject before = json(get(OPERATOR, RECORDS + "/activity"));
+
+        assertThat(sendAs("ann clerk", "x")).isEqualTo(200);
+        assertThat(sendAs("ann clerk", "x")).isEqualTo(200);
+        assertThat(sendAs("ann clerk", "another body")).isEqualTo(422);
+        assertThat(sendAs("ann", "x")).as("a replay that the filter withholds").isEqualTo(403);
+        leftInDoubt("refused", "order-gone");
+        settle("refused", "order-gone", "happened-without-result", "{" + WHY + "}");
+        assertThat(problem(send(post(ann("doubt/refused", "order-gone"), "text/plain", "order-gone"))))
+                .isEqualTo("answer-gone");
+
+        assertThat(countSince(before)).containsExactly(1, 1, 3, 1);
+    }
+
+    private static int sendAs(String user, String body) throws Exception {
+        return send(post(of(user, "rights/of-class", "k-rejected"), "text/plain", body))
+                .statusCode();
+    }
+
+    private static List<Integer> countSince(JsonObject before) throws Exception {
+        JsonObject after = json(get(OPERATOR, RECORDS + "/activity"));
+        return Stream.of("ran", "replayed", "rejected", "failed")
+                .map(count -> sum(after, count) - sum(before, count))
+                .toList();
+    }
+
+    @Test
+    void job_hasFailedUntilItsNextSuccess_andItsSkippedCallIsNoRejection() throws Exception {
+        var job = server.bean(Idempotency.class)
+                .operation("sweep")
+                .period(Duration.ofHours(1))
+                .build()
+                .key("job");
+        JsonObject before = json(get(OPERATOR, RECORDS + "/activity"));
+
+        assertThatExceptionOfType(IllegalStateException.class)
+                .isThrownBy(() -> job.run(() -> {
+                    throw new IllegalStateException("The disk is full");
+                }));
+        assertThat(readJob("sweep").getBoolean("failed")).isTrue();
+        assertThat(readJob("sweep").getString("state")).isEqualTo("overdue");
+
+        FutureTask<?> overlapping = new FutureTask<>(() -> job.runWithStatus(() -> {}));
+        job.run(() -> {
+            new Thread(overlapping).start();
+            overlapping.get();
+        });
+        assertThat(readJob("sweep").getBoolean("failed")).isFalse();
+        assertThat(countSince(before)).containsExactly(1, 1, 0, 1);
+    }
+
+    private static JsonObject readJob(String operation) throws Exception {
+        return json(get(OPERATOR, RECORDS + "/jobs")).getJsonArray("jobs").getValuesAs(JsonObject.class).stream()
+                .filter(job -> job.getString("operation").equals(operation))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void headerKey_isFoundWithoutItsCaller_butNotByAFragment() throws Exception {
+        leftInDoubt("refused", "left|right");
+        server.bean(Idempotency.class)
+                .operation("in-redis")
+                .durability(Durability.VOLATILE)
+                .build();
+
+        JsonObject result = json(send(posted(OPERATOR, "/search-by-part", "{\"part\": \"left|right\"}")));
+
+        String id = record("refused", "left|right").getString("id");
+        String began = json(get(OPERATOR, RECORDS + "/" + id + "/details")).getString("began");
+        assertThat(result.getJsonArray("records").toString())
+                .contains(id, began)
+                .doesNotContain("left|right");
+        assertThat(result.getJsonArray("gaps").toString()).contains("not-in-database", "in-redis");
+        assertThat(json(send(posted(OPERATOR, "/search-by-part", "{\"part\": \"left\"}")))
+                        .getJsonArray("records"))
+                .isEmpty();
+        settle("refused", "left|right", "free", "{" + WHY + "}");
+        assertThat(get(OPERATOR, RECORDS + "/" + id + "/details").statusCode()).isEqualTo(409);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "{\"part\": \" \"}", "{\"part\": [7]}", "{\"part\": \"x\", \"most\": 0}"})
+    void searchWithoutAPartOrALimit_isRejected(String body) throws Exception {
+        assertThat(send(posted(OPERATOR, "/search-by-part", body)).statusCode()).isEqualTo(400);
+    }
+
     private static int sum(JsonObject activity, String count) {
         return activity.getJsonArray("operations").stream()
                 .flatMap(operation -> operation.asJsonObject().getJsonArray("minutes").stream())
@@ -205,6 +296,8 @@ class RecordsResourceTest extends AbstractHttpTest {
         "GET, /search",
         "POST, ''",
         "POST, /search",
+        "POST, /search-by-part",
+        "GET, /1-1-D-x/details",
         "POST, /1-1-D-x/free",
         "POST, /1-1-D-x/happened",
         "POST, /1-1-S-x/run-again",
@@ -245,6 +338,7 @@ class RecordsResourceTest extends AbstractHttpTest {
     @ValueSource(
             strings = {
                 "search",
+                "search-by-part",
                 "free",
                 "happened",
                 "happened-without-result",
@@ -260,8 +354,9 @@ class RecordsResourceTest extends AbstractHttpTest {
             settle("refused", order, "happened-without-result", "{" + WHY + "}");
         }
         String id = record("refused", order).getString("id");
-        String path = step.equals("search") ? "/search" : "/" + id + "/" + step;
-        String body = "{" + WHY + ", \"result\": \"x\", \"name\": \"x\", \"operation\": \"refused\", \"key\": [\"x\"]}";
+        String path = step.startsWith("search") ? "/" + step : "/" + id + "/" + step;
+        String body = "{" + WHY
+                + ", \"result\": \"x\", \"part\": \"x\", \"name\": \"x\", \"operation\": \"refused\", \"key\": [\"x\"]}";
 
         assertThat(send(post(server.request(RECORDS + path).header(TestLogin.HEADER, OPERATOR), JSON, body))
                         .statusCode())

@@ -4,6 +4,7 @@ package io.idempotent.jaxrs.keys;
 
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import jakarta.ws.rs.core.Response;
 
 import io.idempotent.IdempotencyException;
+import io.idempotent.IdempotencyRecords;
 import io.idempotent.Refusal;
 import io.idempotent.ResultNotStorableException;
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
@@ -196,6 +198,19 @@ class DeliveriesTest extends AbstractHttpTest {
                 .isEqualTo("not-allowed");
         assertThat(isReplay(deliver(path, 200))).isTrue();
         assertThat(effects(id)).isOne();
+    }
+
+    @Test
+    void headerKeyOfAGuest_isFoundWithoutACaller_butNotUnderAUser() throws Exception {
+        deliver("header", 201);
+        IdempotencyRecords records = server.bean(IdempotencyRecords.class);
+
+        assertThat(records.find("delivery-header", Optional.empty(), Optional.empty(), id))
+                .isPresent();
+        assertThat(records.find("delivery-header", Optional.empty(), Optional.of(""), id))
+                .isPresent();
+        assertThat(records.find("delivery-header", Optional.empty(), Optional.of("ann"), id))
+                .isEmpty();
     }
 
     @Test

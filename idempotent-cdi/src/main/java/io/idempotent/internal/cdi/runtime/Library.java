@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 import io.idempotent.DocumentNumbers;
-import io.idempotent.IdempotencyRecords;
 import io.idempotent.internal.cdi.check.StoreBeanCheck;
+import io.idempotent.internal.monitoring.NodeMonitoring;
 import io.idempotent.internal.protocol.call.Drivers;
+import io.idempotent.internal.store.sql.admin.OperatorRecords;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.Warnings;
-import io.idempotent.spi.Monitoring;
 
 /**
  * The started library: the components that {@link LibraryStarter} has created for an application.
@@ -38,9 +38,9 @@ public record Library(
         Secrets secrets,
         Stores stores,
         Optional<DocumentNumbers> numbers,
-        IdempotencyRecords records,
+        OperatorRecords records,
         StartupReport report,
-        Monitoring monitoring,
+        NodeMonitoring monitoring,
         Runnable registerMeters,
         GracefulShutdown shutdown,
         Optional<ClosedJpaGuard> jpaGuard,

@@ -10,7 +10,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 import io.idempotent.DocumentNumbersUnavailableException;
-import io.idempotent.IdempotencyRecords;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.internal.cdi.check.BeanMethod;
 import io.idempotent.internal.cdi.check.DatasourceCheck;
@@ -32,6 +31,7 @@ import io.idempotent.internal.store.datasource.DatasourceRecords;
 import io.idempotent.internal.store.datasource.DatasourceStatus;
 import io.idempotent.internal.store.datasource.Datasources;
 import io.idempotent.internal.store.memory.MemoryStore;
+import io.idempotent.internal.store.sql.admin.OperatorRecords;
 import io.idempotent.internal.support.background.Background;
 import io.idempotent.internal.support.background.DaemonThreads;
 import io.idempotent.internal.support.platform.NamingContext;
@@ -192,7 +192,7 @@ final class LibraryStarter {
                 datasources,
                 DaemonThreads.of(server, "datasources"),
                 settings.reconcile().interval());
-        IdempotencyRecords records = new DatasourceRecords(datasources, status);
+        OperatorRecords records = new DatasourceRecords(datasources, status);
         MonitoringSetup monitors = new MonitoringSetup(server, settings, stores, operations, status, report, telemetry);
         monitors.watchJobs(background, records);
         EventPublisher events = monitors.events();

@@ -128,7 +128,7 @@ public final class MonitoringSetup {
         return telemetry.isPresent() || micrometer.isPresent() || microProfile.isPresent();
     }
 
-    Monitoring monitoring() {
+    NodeMonitoring monitoring() {
         return node;
     }
 

@@ -13,12 +13,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.idempotent.DocumentNumbers;
-import io.idempotent.IdempotencyRecords;
 import io.idempotent.internal.protocol.attempt.EventPublisher;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.protocol.reconcile.ReconciliationJob;
 import io.idempotent.internal.store.datasource.database.OpenDatabase;
 import io.idempotent.internal.store.sql.SqlStore;
+import io.idempotent.internal.store.sql.admin.OperatorRecords;
 import io.idempotent.internal.store.sql.admin.PacedPurge;
 import io.idempotent.internal.store.sql.admin.Purge;
 import io.idempotent.internal.store.sql.admin.SqlAdmin;
@@ -84,7 +84,7 @@ public final class DatabaseFactory {
                 .orElse(sql);
         Purge purge = SqlAdmin.of(sql).purge().sparingJobs(application.byName());
         DocumentNumbers numbers = SqlAdmin.of(sql).numbers(tenant, settings.numberBlock());
-        IdempotencyRecords records = SqlAdmin.of(sql)
+        OperatorRecords records = SqlAdmin.of(sql)
                 .records(
                         durable,
                         application.byName(),

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-import io.idempotent.IdempotencyRecords;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.store.datasource.database.DeferredStore;
 import io.idempotent.internal.store.datasource.database.OpenDatabase;
@@ -19,6 +18,7 @@ import io.idempotent.internal.store.datasource.tenant.TenantRecords;
 import io.idempotent.internal.store.datasource.tenant.Tenants;
 import io.idempotent.internal.store.sql.Route;
 import io.idempotent.internal.store.sql.SqlStore;
+import io.idempotent.internal.store.sql.admin.OperatorRecords;
 import io.idempotent.internal.store.sql.dialect.Dialects;
 import io.idempotent.internal.store.sql.schema.SqlBackend;
 import io.idempotent.internal.support.background.Background;
@@ -164,7 +164,7 @@ public final class DatabasePerTenant implements Databases {
     }
 
     @Override
-    public IdempotencyRecords records() {
+    public OperatorRecords records() {
         return new TenantRecords(overview);
     }
 

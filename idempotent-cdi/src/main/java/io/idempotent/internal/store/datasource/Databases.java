@@ -5,10 +5,10 @@ package io.idempotent.internal.store.datasource;
 import java.time.Duration;
 import java.util.List;
 
-import io.idempotent.IdempotencyRecords;
 import io.idempotent.internal.monitoring.StoreStatus;
 import io.idempotent.internal.store.datasource.database.LazyDatabase;
 import io.idempotent.internal.store.datasource.database.OpenDatabase;
+import io.idempotent.internal.store.sql.admin.OperatorRecords;
 import io.idempotent.internal.support.background.Background;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.spi.IdempotencyStore;
@@ -50,7 +50,7 @@ public sealed interface Databases extends AutoCloseable permits OneDatabase, Dat
     /** Returns the store for operations whose records are stored in the database. */
     IdempotencyStore store();
 
-    IdempotencyRecords records();
+    OperatorRecords records();
 
     StoreStatus status();
 

@@ -7,12 +7,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.PeriodicJob;
+import io.idempotent.internal.bridge.SearchResult;
 import io.idempotent.internal.store.datasource.database.RoutedRecords;
+import io.idempotent.internal.store.sql.admin.OperatorRecords;
 import io.idempotent.internal.store.sql.admin.SqlJobs;
 import io.idempotent.internal.support.settings.DatasourceName;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +59,17 @@ public final class DatasourceRecords extends RoutedRecords {
     }
 
     @Override
+    public SearchResult findByKeyPart(String part, int most, BooleanSupplier isTimeUp) {
+        List<Datasource> responding = status.toQuery();
+        SearchResult all = SearchResult.EMPTY;
+        for (Datasource each : responding) {
+            SearchResult ofOne = searchOrReportGap(() -> records(each).findByKeyPart(part, most, isTimeUp));
+            all = all.merge(ofOne.mapRecords(found -> in(each, found)), most);
+        }
+        return responding.containsAll(datasources.distinct()) ? all : all.withGap(SearchResult.Reason.UNAVAILABLE);
+    }
+
+    @Override
     protected List<IdempotencyRecord> list(Query query, Comparator<IdempotencyRecord> order, int most) {
         List<IdempotencyRecord> all = status.toQuery().stream()
                 .flatMap(each -> query.apply(records(each)).stream().map(found -> in(each, found)))
@@ -84,7 +98,7 @@ public final class DatasourceRecords extends RoutedRecords {
         return own.isEmpty() || own.stream().anyMatch(datasource::sharesTablesWith);
     }
 
-    private static IdempotencyRecords records(Datasource datasource) {
+    private static OperatorRecords records(Datasource datasource) {
         return datasource.databases().records();
     }
 
@@ -94,7 +108,7 @@ public final class DatasourceRecords extends RoutedRecords {
     }
 
     @Override
-    protected <T> Optional<T> on(String id, BiFunction<IdempotencyRecords, String, Optional<T>> step) {
+    protected <T> Optional<T> on(String id, BiFunction<OperatorRecords, String, Optional<T>> step) {
         int separator = id.indexOf(SEPARATOR);
         Optional<Datasource> datasource = separator < 0
                 ? datasources.ofSetting()

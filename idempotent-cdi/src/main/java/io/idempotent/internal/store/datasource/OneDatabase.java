@@ -14,11 +14,11 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-import io.idempotent.IdempotencyRecords;
 import io.idempotent.internal.monitoring.StoreStatus;
 import io.idempotent.internal.store.datasource.database.LazyDatabase;
 import io.idempotent.internal.store.datasource.database.OpenDatabase;
 import io.idempotent.internal.store.sql.SqlStore;
+import io.idempotent.internal.store.sql.admin.OperatorRecords;
 import io.idempotent.internal.store.sql.admin.PacedPurge;
 import io.idempotent.internal.store.sql.admin.SqlAdmin;
 import io.idempotent.internal.store.sql.schema.SchemaState;
@@ -203,7 +203,7 @@ public final class OneDatabase extends LazyDatabase implements Databases {
     }
 
     @Override
-    public IdempotencyRecords records() {
+    public OperatorRecords records() {
         return current().records();
     }
 

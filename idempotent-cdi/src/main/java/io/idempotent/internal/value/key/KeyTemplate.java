@@ -113,6 +113,11 @@ public final class KeyTemplate {
         return key.stream().flatMap(List::stream).toList();
     }
 
+    /** Returns where the parts stand in the text of this template's keys. */
+    public KeyLayout layout() {
+        return KeyLayout.of(key);
+    }
+
     List<Part> payloadParts() {
         return payload;
     }

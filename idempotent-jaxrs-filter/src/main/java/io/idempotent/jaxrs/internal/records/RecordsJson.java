@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import jakarta.json.JsonArray;
@@ -32,6 +33,8 @@ import jakarta.json.JsonValue;
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.KeyPart;
 import io.idempotent.PeriodicJob;
+import io.idempotent.internal.bridge.CallCounts;
+import io.idempotent.internal.bridge.RecordDetails;
 import io.idempotent.jaxrs.internal.problem.ProblemDocument;
 import io.idempotent.spi.Monitoring;
 import io.idempotent.spi.Monitoring.InDoubt;
@@ -67,23 +70,33 @@ public final class RecordsJson {
     }
 
     /** Returns a JSON document that lists the periodic jobs. */
-    public static JsonObject ofJobs(List<PeriodicJob> jobs) {
+    public static JsonObject ofJobs(List<PeriodicJob> jobs, Predicate<PeriodicJob> hasFailed) {
         return ProblemDocument.JSON
                 .createObjectBuilder()
-                .add("jobs", array(jobs.stream().map(RecordsJson::of).toList()))
+                .add("jobs", array(jobs.stream().map(job -> of(job, hasFailed)).toList()))
                 .build();
     }
 
-    private static JsonObject of(PeriodicJob job) {
+    private static JsonObject of(PeriodicJob job, Predicate<PeriodicJob> hasFailed) {
         JsonObjectBuilder json = ProblemDocument.JSON
                 .createObjectBuilder()
                 .add("operation", job.operation())
                 .add("periodMillis", job.period().toMillis())
-                .add("state", word(job.state()));
+                .add("state", word(job.state()))
+                .add("failed", hasFailed.test(job));
         job.lastRun().ifPresent(time -> json.add("lastRun", time.toString()));
         job.nextDue().ifPresent(time -> json.add("nextDue", time.toString()));
         job.record().ifPresent(shown -> json.add("record", of(shown)));
         return json.build();
+    }
+
+    /** Returns the JSON document of a record, with the time at which its call began and whether that call failed. */
+    public static JsonObject of(RecordDetails details) {
+        return ProblemDocument.JSON
+                .createObjectBuilder(of(details.record()))
+                .add("began", details.began().toString())
+                .add("failed", details.hasFailed() || details.record().failure().isPresent())
+                .build();
     }
 
     private static JsonObject of(IdempotencyRecord shown) {
@@ -113,11 +126,11 @@ public final class RecordsJson {
      * nodes that are in doubt (nobody knows whether they took effect). A store that does not reply is reported in the
      * document, and causes no exception.
      */
-    public static JsonObject of(Monitoring monitoring, Instant now) {
+    public static JsonObject of(Monitoring monitoring, List<CallCounts> counts, Instant now) {
         Map<String, State> stores = monitoring.stores();
         List<JsonObject> deployed =
                 monitoring.operations().stream().map(RecordsJson::of).toList();
-        JsonArray lastHour = operations(monitoring.lastHour());
+        JsonArray lastHour = operations(counts);
         List<JsonObject> states = stores.entrySet().stream()
                 .map(store -> store(store.getKey(), store.getValue(), stores.keySet()))
                 .toList();
@@ -135,10 +148,12 @@ public final class RecordsJson {
         return json.build();
     }
 
-    private static JsonArray operations(List<Minute> minutes) {
+    private static JsonArray operations(List<CallCounts> minutes) {
         Map<String, List<JsonObject>> byOperation = minutes.stream()
                 .collect(Collectors.groupingBy(
-                        Minute::operation, TreeMap::new, Collectors.mapping(RecordsJson::of, Collectors.toList())));
+                        counts -> counts.minute().operation(),
+                        TreeMap::new,
+                        Collectors.mapping(RecordsJson::of, Collectors.toList())));
         List<JsonObject> operations = new ArrayList<>();
         byOperation.forEach((name, itsMinutes) -> operations.add(operation(name, itsMinutes)));
         return array(operations);
@@ -162,13 +177,18 @@ public final class RecordsJson {
                 .build();
     }
 
-    private static JsonObject of(Minute minute) {
+    private static JsonObject of(CallCounts counts) {
+        Minute minute = counts.minute();
         return ProblemDocument.JSON
                 .createObjectBuilder()
                 .add("at", minute.at().toString())
                 .add("calls", minute.calls())
                 .add("duplicates", minute.duplicates())
                 .add("failures", minute.failures())
+                .add("ran", counts.ran())
+                .add("replayed", counts.replayed())
+                .add("rejected", counts.rejected())
+                .add("failed", counts.failed())
                 .build();
     }
 
@@ -213,11 +233,11 @@ public final class RecordsJson {
         return json.build();
     }
 
-    private static String word(Enum<?> constant) {
+    static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    private static JsonArray array(List<JsonObject> entries) {
+    static JsonArray array(List<JsonObject> entries) {
         JsonArrayBuilder json = ProblemDocument.JSON.createArrayBuilder();
         entries.forEach(json::add);
         return json.build();

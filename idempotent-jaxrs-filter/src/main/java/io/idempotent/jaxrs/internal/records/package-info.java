@@ -5,7 +5,7 @@
  * Supports the HTTP endpoints with which operators inspect and resolve idempotency records.
  *
  * <p>{@code Operators} checks the caller's role, {@code RecordsJson} converts records, jobs and monitoring data to
- * JSON, and {@code ConsolePage} serves the web page that shows them.
+ * JSON, {@code SearchJson} converts the result of a search, and {@code ConsolePage} serves the web page that shows them.
  *
  * <p>Internal: may change any day.
  */

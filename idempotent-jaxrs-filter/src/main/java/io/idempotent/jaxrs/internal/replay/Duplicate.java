@@ -72,6 +72,23 @@ final class Duplicate {
      */
     @Nullable
     Object replay() {
+        try {
+            return buildReplay();
+        } catch (IdempotencyException rejection) {
+            throw countRejection(rejection);
+        }
+    }
+
+    /** The console has counted this duplicate as a replay as soon as its record was found. */
+    private IdempotencyException countRejection(IdempotencyException rejection) {
+        facts.pipeline()
+                .bridge()
+                .console()
+                .recountReplayAsRejected(facts.operation().name());
+        return rejection;
+    }
+
+    private @Nullable Object buildReplay() {
         Finding finding = withoutAlteredCopy(find());
         boolean isAllowed = facts.endpoint()
                 .rights()
@@ -118,8 +135,8 @@ final class Duplicate {
      * holds an exception, this method maps it to a response itself instead of rethrowing it.
      */
     private @Nullable Object replayWithComparison(Finding finding) {
-        Optional<ResponseHooks> comparison =
-                Optional.of(new ComparedReplay(finding.sent().orElseThrow(), facts, () -> reportWithheld(finding)));
+        Optional<ResponseHooks> comparison = Optional.of(
+                new ComparedReplay(finding.sent().orElseThrow(), facts, () -> countRejection(reportWithheld(finding))));
         Object value = outcome instanceof StoredOutcome.Thrown thrown && !outcome.isMissing()
                 ? facts.pipeline().mapped(thrown.value()).orElseThrow(() -> reportWithheld(finding))
                 : outcome.value();

@@ -2,10 +2,12 @@
 
 const REFRESH_MILLIS = 5000;
 const TIMEOUT_MILLIS = 20000;
+const SEARCH_TIMEOUT_MILLIS = 60000; // The server ends a search sooner, and reports what it has found.
 const MOST = 100;
 const MINUTES = 60;
 const PLOT_HEIGHT = 36;
 const COLUMN = 4;
+const COUNTS = ["ran", "replayed", "rejected", "failed"];
 
 // Without a name and password that the URL may hold: a browser sends no request to such a URL.
 const records = location.origin + new URL("../records", import.meta.url).pathname;
@@ -24,7 +26,7 @@ let decided = null; // the record that the dialog is about
 
 class Rejected extends Error {}
 
-async function ask(path, body) {
+async function ask(path, body, timeoutMillis = TIMEOUT_MILLIS) {
   const post = body && {
     method: "POST",
     headers: { "Content-Type": "application/json", "X-Requested-By": "console" },
@@ -33,7 +35,7 @@ async function ask(path, body) {
   const response = await fetch(records + path, {
     ...post,
     redirect: "manual",
-    signal: AbortSignal.timeout(TIMEOUT_MILLIS),
+    signal: AbortSignal.timeout(timeoutMillis),
   });
   if (response.ok) {
     return response.json();
@@ -45,8 +47,7 @@ async function ask(path, body) {
   throw new Rejected(problem.detail ?? problem.title ?? "The server responded with status " + response.status + ".");
 }
 
-const reason = (failure) =>
-  failure instanceof Rejected ? failure.message : "The server does not respond. This page keeps trying.";
+const reason = (failure) => (failure instanceof Rejected ? failure.message : "The server does not respond.");
 
 /* Words */
 
@@ -77,6 +78,9 @@ function length(millis) {
   return hours < 48 ? hours + " h " + (minutes % 60) + " min" : Math.floor(hours / 24) + " days";
 }
 
+/** A schedule's period is measured from a run, which begins a little after its tick. So the period is rounded up. */
+const period = (millis) => length(millis + (millis < 120000 ? 900 : 5000)).replace(" 0 min", "");
+
 const serverNow = () => Date.now() + serverAhead;
 const ago = (time) => length(serverNow() - Date.parse(time));
 const clock = (time) => new Date(time).toLocaleTimeString([], { hour: "2-digit", minute: "2-digit" });
@@ -91,9 +95,23 @@ function exactly(time) {
 const times = (count) => (count === 1 ? "once" : count + " times");
 const STEPS = { "in-doubt": "Decide…", running: "Release…", succeeded: "Change…", free: "Erase…" };
 const STATES = { "in-doubt": "in doubt", running: "running", succeeded: "done", free: "released: the next call runs" };
+const JOB_STATES = { "in-doubt": "in doubt", unknown: "no run in the database" };
 
 const hasThrown = (record) => record.failure && record.state === "succeeded";
-const state = (record) => (hasThrown(record) ? "failed" : STATES[record.state]);
+
+function state(record) {
+  if (record.failed && record.state === "free") {
+    return "failed, so the next call runs";
+  }
+  return hasThrown(record) ? "failed" : STATES[record.state];
+}
+
+function jobState(job) {
+  if (job.record?.state === "in-doubt") {
+    return "in-doubt";
+  }
+  return job.failed ? "failed" : job.state;
+}
 
 const keyLine = (label, value) => element("div", "", label + " ", element("code", "", value));
 
@@ -112,7 +130,8 @@ function showKeys(node, record) {
 function facts(record) {
   const expired = record.leaseUntil && Date.parse(record.leaseUntil) < serverNow();
   return [
-    "since " + exactly(record.since),
+    (record.state === "in-doubt" ? "in doubt since " : "since ") + exactly(record.since),
+    record.began && "began " + exactly(record.began),
     record.expiresAt && "expires " + exactly(record.expiresAt),
     hasThrown(record) && "threw " + record.failure,
     record.tenant && "tenant " + record.tenant,
@@ -185,7 +204,7 @@ function showRecord(row, record, isFound) {
 const tick = (row) => write(row.querySelector(".for"), ago(row.record.since));
 
 function showRecords(section, list) {
-  const show = (row, record) => showRecord(row, record, section === "search");
+  const show = (row, record) => showRecord(row, record, ["calls", "search"].includes(section));
   fill(section, list, (record) => record.id, recordRow, show);
 }
 
@@ -193,12 +212,14 @@ function showJob(row, job) {
   row.record = job.record;
   const [name, more, keys] = row.cells[0].children;
   write(name, job.operation);
-  more.firstChild.className = job.state;
-  write(more.firstChild, job.state === "unknown" ? "no run in the database" : job.state);
+  more.firstChild.className = jobState(job);
+  write(more.firstChild, JOB_STATES[jobState(job)] ?? jobState(job));
+  const due = job.nextDue && (Date.parse(job.nextDue) > serverNow() ? "next due " : "due since ") + exactly(job.nextDue);
   const about = [
-    job.periodMillis > 0 && "period " + length(job.periodMillis).replace(" 0 min", ""),
+    job.periodMillis > 0 && "period " + period(job.periodMillis),
     job.lastRun && "last run " + exactly(job.lastRun),
-    job.nextDue && (Date.parse(job.nextDue) > serverNow() ? "next due " : "due since ") + exactly(job.nextDue),
+    job.record?.failure && "threw " + job.record.failure,
+    job.failed && job.record.state === "free" ? "its next call runs it again" : due,
     job.record?.tenant && "tenant " + job.record.tenant,
     job.record?.datasource && "datasource " + job.record.datasource,
     job.record?.note,
@@ -229,19 +250,17 @@ function showDeployed(row, operation) {
 
 function columns(operation) {
   const now = Math.floor(serverNow() / 60000);
-  const all = Array.from({ length: MINUTES }, () => ({ ran: 0, stopped: 0, failed: 0 }));
+  const all = Array.from({ length: MINUTES }, () => ({ ran: 0, replayed: 0, rejected: 0, failed: 0 }));
   for (const minute of operation.minutes) {
     const column = all[MINUTES - 1 - now + Math.floor(Date.parse(minute.at) / 60000)];
     if (column) {
-      column.stopped = minute.duplicates;
-      column.failed = minute.failures;
-      column.ran = Math.max(0, minute.calls - minute.duplicates - minute.failures);
+      COUNTS.forEach((part) => (column[part] = minute[part]));
     }
   }
   return all;
 }
 
-const total = (column) => column.ran + column.stopped + column.failed;
+const total = (column) => COUNTS.reduce((before, part) => before + column[part], 0);
 const sum = (all, part) => all.reduce((before, column) => before + column[part], 0);
 
 function shape(name, className, attributes) {
@@ -258,10 +277,10 @@ function operationRow() {
     "aria-hidden": "true", // the numbers beside it say it
   });
   plot.append(shape("rect", "axis", { y: PLOT_HEIGHT - 1, width: MINUTES * COLUMN, height: 1 }));
-  plot.append(...["ran", "stopped", "failed"].map((part) => shape("path", part, {})));
+  plot.append(...COUNTS.map((part) => shape("path", part, {})));
   const head = element("th", "", element("span", ""), element("span", "minute quiet"), plot);
   head.scope = "row";
-  const numbers = ["", "", ""].map(() => element("td", "number"));
+  const numbers = COUNTS.map(() => element("td", "number"));
   const row = element("tr", "", head, ...numbers);
   plot.addEventListener("pointermove", (event) => showMinute(row, event));
   plot.addEventListener("pointerleave", () => write(row.querySelector(".minute"), row.usual));
@@ -272,9 +291,7 @@ function showOperation(row, operation) {
   const all = columns(operation);
   row.columns = all;
   write(row.cells[0].firstChild, operation.operation || "all others");
-  write(row.cells[1], all.reduce((before, column) => before + total(column), 0).toLocaleString());
-  write(row.cells[2], sum(all, "stopped").toLocaleString());
-  write(row.cells[3], sum(all, "failed").toLocaleString());
+  COUNTS.forEach((part, index) => write(row.cells[index + 1], sum(all, part).toLocaleString()));
   const most = Math.max(1, ...all.map(total));
   row.usual = "up to " + most.toLocaleString() + " per minute";
   if (!row.querySelector(".plot:hover")) {
@@ -282,7 +299,7 @@ function showOperation(row, operation) {
   }
   const scale = (PLOT_HEIGHT - 1) / most;
   const below = all.map(() => PLOT_HEIGHT - 1);
-  for (const part of ["ran", "stopped", "failed"]) {
+  for (const part of COUNTS) {
     const bars = all.map((column, index) => {
       const height = column[part] && Math.max(1, column[part] * scale);
       const top = (below[index] -= height);
@@ -297,7 +314,7 @@ function showMinute(row, event) {
   const index = Math.min(MINUTES - 1, Math.floor(((event.clientX - box.left) / box.width) * MINUTES));
   const column = row.columns[Math.max(0, index)];
   const time = clock(serverNow() - (MINUTES - 1 - index) * 60000);
-  const text = time + ": " + column.ran + " ran, " + column.stopped + " stopped, " + column.failed + " failed";
+  const text = time + ": " + COUNTS.map((part) => column[part] + " " + part).join(", ");
   write(row.querySelector(".minute"), text);
 }
 
@@ -340,13 +357,13 @@ function alarm(text) {
   byId("alarm").hidden = text === "";
 }
 
+/** Runs every few seconds, so it asks only for what the database finds through an index. */
 async function refresh() {
   clearTimeout(timer);
   const mine = ++refreshes;
   const responses = await Promise.allSettled([
     ask("/activity").then((activity) => () => showActivity(activity)),
     ask("?state=in-doubt&most=" + MOST).then((doubts) => () => showDoubts(doubts.records)),
-    ask("?state=running&most=" + MOST).then((running) => () => showList("running", running.records)),
   ]);
   if (mine !== refreshes) {
     return;
@@ -354,20 +371,21 @@ async function refresh() {
   // One store may be down while the others respond.
   responses.filter((response) => response.status === "fulfilled").forEach((response) => response.value());
   const failed = responses.find((response) => response.status === "rejected");
-  alarm(failed ? reason(failed.reason) : "");
+  const outlook = failed?.reason instanceof Rejected ? "" : " This page keeps trying.";
+  alarm(failed ? reason(failed.reason) + outlook : "");
   lastResponse = failed ? lastResponse : Date.now();
   if (!document.hidden) {
     timer = setTimeout(refresh, REFRESH_MILLIS);
   }
 }
 
-/** Not a part of every refresh: the server reads all finished records for it. */
-async function loadFailed() {
+/** Loads the failed or the running calls. The server can read all records for these lists, so they are not polled. */
+async function loadList(section) {
   try {
-    showList("failed", (await ask("?state=failed&most=" + MOST)).records);
-    write(byId("failed-status"), "As of " + exactly(serverNow()) + ".");
+    showList(section, (await ask("?state=" + section + "&most=" + MOST)).records);
+    write(byId(section + "-status"), "As of " + exactly(serverNow()) + ".");
   } catch (failure) {
-    write(byId("failed-status"), failure instanceof Rejected ? failure.message : "The server does not respond.");
+    write(byId(section + "-status"), reason(failure));
   }
 }
 
@@ -377,17 +395,21 @@ async function loadJobs() {
     const { jobs } = await ask("/jobs?most=" + MOST);
     byId("jobs").hidden = jobs.length === 0;
     fill("jobs", jobs, (job) => job.record?.id ?? job.operation, recordRow, showJob);
-    const overdue = jobs.filter((job) => job.state === "overdue").length;
-    write(byId("jobs").querySelector(".count"), overdue > 0 ? overdue + " overdue" : "");
+    const troubles = ["failed", "overdue"].flatMap((trouble) => {
+      const count = jobs.filter((job) => jobState(job) === trouble).length;
+      return count > 0 ? [count + " " + trouble] : [];
+    });
+    write(byId("jobs").querySelector(".count"), troubles.join(", "));
     write(byId("jobs-status"), "As of " + exactly(serverNow()) + ".");
   } catch (failure) {
     byId("jobs").hidden = false;
-    write(byId("jobs-status"), failure instanceof Rejected ? failure.message : "The server does not respond.");
+    write(byId("jobs-status"), reason(failure));
   }
 }
 
 function tickAll() {
-  document.querySelectorAll(".for").forEach((time) => tick(time.closest("tr")));
+  // The other lists are snapshots, in which a call that has ended must not seem to keep running.
+  [...bodyOf("doubts").rows].forEach(tick);
   const age = Date.now() - lastResponse;
   write(byId("age"), lastResponse === 0 ? "" : age < 2 * REFRESH_MILLIS ? "live" : length(age) + " old");
 }
@@ -408,7 +430,7 @@ function open(record) {
   dialog.className = record.state;
   write(byId("decision-heading"), record.operation + ", " + state(record) + " for " + ago(record.since));
   write(byId("decision-facts"), facts(record));
-  write(byId("decision-time"), exactly(record.since));
+  showBeginning(record);
   showKeys(byId("decision-keys"), record);
   write(byId("computed"), "");
   write(byId("decision-error"), "");
@@ -416,6 +438,18 @@ function open(record) {
   dialog.querySelectorAll("details").forEach((details) => (details.open = false));
   dialog.showModal();
   byId("why").focus();
+}
+
+/** The remote system knows a call by this time. The call may have come into doubt hours later. */
+async function showBeginning(record) {
+  write(byId("decision-time"), "The call began…");
+  const text = await ask("/" + encodeURIComponent(record.id) + "/details").then(
+    (details) => "The call began on " + new Date(details.began).toLocaleString([], { dateStyle: "medium", timeStyle: "long" }) + ".",
+    (failure) => "It is unknown when the call began. " + reason(failure),
+  );
+  if (record === decided) {
+    write(byId("decision-time"), text);
+  }
 }
 
 async function computeChildKey() {
@@ -461,9 +495,13 @@ async function decide(step) {
     dialog.close();
     showRecords("search", []);
     write(byId("found"), "");
+    removeFromCalls(decided);
     loadJobs();
+    if (decided.state === "running") {
+      loadList("running");
+    }
     if (decided.state === "succeeded" || decided.failure) {
-      loadFailed();
+      loadList("failed");
     }
   } catch (failure) {
     write(byId("decision-error"), reason(failure));
@@ -473,7 +511,47 @@ async function decide(step) {
   }
 }
 
-/* The search */
+/* The searches */
+
+function summarize(calls, gaps) {
+  if (calls.length > 0) {
+    const found = calls.length === 1 ? "Found 1 call." : "Found " + calls.length + " calls, newest first.";
+    return gaps.length > 0 ? found + " There may be more:" : found;
+  }
+  return gaps.length > 0
+    ? "Nothing was found, but the search could not cover everything:"
+    : "No record has a key with this part. A call has no record after its retention, and may have none after a rollback.";
+}
+
+function showCalls(status, calls = [], gaps = []) {
+  const subject = (gap) => (gap.operations.length > 0 ? gap.operations.join(", ") + ": " : "");
+  showRecords("calls", calls);
+  write(byId("calls-status"), status);
+  byId("gaps").replaceChildren(...gaps.map((gap) => element("li", "", element("b", "", subject(gap)), gap.detail)));
+}
+
+/** The server may read all records for this search, so only one runs at a time. */
+async function searchByPart(button) {
+  button.disabled = true;
+  showCalls("Searching…");
+  try {
+    const found = await ask("/search-by-part", { part: byId("part").value.trim(), most: MOST }, SEARCH_TIMEOUT_MILLIS);
+    showCalls(summarize(found.records, found.gaps), found.records, found.gaps);
+  } catch (failure) {
+    showCalls("The search failed. " + reason(failure));
+  } finally {
+    button.disabled = false;
+  }
+}
+
+/** Leaves the other calls in the list, so that an operator can go through them without searching again. */
+function removeFromCalls(record) {
+  const row = [...bodyOf("calls").rows].find((each) => each.record.id === record.id);
+  if (row) {
+    remove(row);
+    write(byId("calls-status"), "Search again to see the calls that you have changed.");
+  }
+}
 
 async function search(form) {
   const value = (name) => form.elements[name].value.trim();
@@ -487,10 +565,15 @@ async function search(form) {
   const key = parts.map((part) => (part.trim() === "(absent)" ? null : part.trim()));
   const found = (await ask("/search", { ...call, key })).records;
   showRecords("search", found);
-  write(byId("found"), found.length > 0 ? "Found." : "No call has this key. Check each part, also the constant parts that the annotation puts into the key.");
+  write(byId("found"), found.length > 0 ? "Found." : "No call has this key. Give every part, also the constant ones. A key from a header also needs its caller.");
 }
 
 /* Events */
+
+byId("calls").querySelector("form").addEventListener("submit", (event) => {
+  event.preventDefault();
+  searchByPart(event.target.querySelector("button"));
+});
 
 byId("search").querySelector("form").addEventListener("submit", (event) => {
   event.preventDefault();
@@ -510,11 +593,13 @@ dialog.addEventListener("click", (event) => {
   }
 });
 byId("child-name").addEventListener("keydown", (event) => event.key === "Enter" && computeChildKey());
-byId("failed-reload").addEventListener("click", loadFailed);
+byId("failed-reload").addEventListener("click", () => loadList("failed"));
+byId("running-reload").addEventListener("click", () => loadList("running"));
 byId("jobs-reload").addEventListener("click", loadJobs);
 document.addEventListener("visibilitychange", () => document.hidden || refresh());
 
 setInterval(tickAll, 1000);
 refresh();
-loadFailed();
+loadList("failed");
+loadList("running");
 loadJobs();

@@ -54,6 +54,7 @@ class DatasourcesInConsoleTest {
                         return List.of();
                     }
                 },
+                List.of(),
                 Instant.EPOCH);
 
         assertThat(status.getJsonObject("inDoubt").getInt("count")).isEqualTo(2);

@@ -56,7 +56,7 @@ class RecordsJsonTest {
             }
         };
 
-        assertThat(RecordsJson.of(monitoring, Instant.EPOCH)
+        assertThat(RecordsJson.of(monitoring, List.of(), Instant.EPOCH)
                         .getJsonArray("stores")
                         .getJsonObject(0)
                         .getString("note"))

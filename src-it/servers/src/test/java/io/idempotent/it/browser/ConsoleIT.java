@@ -4,7 +4,11 @@ package io.idempotent.it.browser;
 
 import java.io.IOException;
 import java.net.URI;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.UUID;
 
 import io.idempotent.it.Installation;
@@ -147,6 +151,105 @@ class ConsoleIT extends WithBrowser {
 
         browser.await("sent.length === 2");
         assertThat(browser.text("sent.join()")).contains("[\"a\",null]", "\"result\":9007199254740993");
+    }
+
+    @Test
+    void dialog_saysToBookFirst_andWhenTheCallBegan(Installation installation) throws Exception {
+        String charge = chargeInDoubt();
+        try (Connection connection =
+                        DriverManager.getConnection(installation.server().databaseUrl());
+                PreparedStatement backdate = connection.prepareStatement(
+                        "UPDATE idempotency_reservation SET reserved_at = ? WHERE key_text = ?")) {
+            backdate.setLong(1, Instant.parse("2020-06-15T12:00:05Z").toEpochMilli());
+            backdate.setString(2, charge);
+            assertThat(backdate.executeUpdate()).isOne();
+        }
+        browser.open(address, ONE_IN_DOUBT);
+
+        browser.value("document.querySelector('#doubts button').click()");
+
+        browser.await("document.querySelector('#decision-time').innerText.includes('began on')");
+        assertThat(readText("#decision-time")).contains("2020", ":05");
+        assertThat(readText("#decision-facts")).contains("in doubt since").doesNotContain("2020");
+        assertThat(readText("li:has(> [value=happened-without-result])")).contains("book it in your application first");
+    }
+
+    @Test
+    void onePartOfAKey_findsItsCallsInAllOperations_andTheGapsAreNamed() throws Exception {
+        String key = "<b>'%" + UUID.randomUUID();
+        String sale = "{\"number\":\"" + UUID.randomUUID() + "\",\"amount\":49}";
+        desk.trade(SampleClient.Method.GUARDED, "charges", key, sale);
+        desk.trade(SampleClient.Method.GUARDED, "transfers", key, sale);
+        desk.trade(SampleClient.Method.GUARDED, "orders", desk.token(), sale);
+
+        assertThat(searchByPart("<b>'%"))
+                .contains("could not cover everything", "order: The keys are one-time tokens")
+                .doesNotContain("No record");
+        assertThat(searchByPart(key))
+                .containsSubsequence("Found 2 calls", "transfer: done", "began", "charge: done")
+                .doesNotContain(key);
+
+        browser.value("document.querySelector('#calls tbody button').click()");
+        decide("erase");
+        assertThat(readText("#calls tbody")).contains("charge").doesNotContain("transfer");
+        assertThat(searchByPart(key)).contains("Found 1 call. There may be more", "transfer: Some keys were erased");
+        browser.assertClean(address);
+    }
+
+    @Test
+    void idleTab_asksOnlyForIndexedLists_andCountsRejectionsApart() throws Exception {
+        String key = UUID.randomUUID().toString();
+        assertThat(charge(key)).isEqualTo(200);
+        browser.load(address);
+        String rejected = "document.querySelector('#activity tr[data-key=charge]').cells[3].innerText";
+        browser.await(rejected);
+        int before = Integer.parseInt(browser.text(rejected));
+        browser.value("""
+                (() => {
+                  window.asked = new Set();
+                  const send = window.fetch;
+                  window.fetch = (url, init) => (asked.add(url.replace(/.*records/, "")), send(url, init));
+                })()""");
+
+        assertThat(desk.trade(SampleClient.Method.GUARDED, "charges", key, "{}").statusCode())
+                .isEqualTo(422);
+
+        browser.await("asked.size > 0 && " + rejected + " === '" + (before + 1) + "'");
+        assertThat(readText("#activity thead th:nth-child(4)")).isEqualTo("Rejected");
+        assertThat(browser.text("[...asked].join(' ')")).isEqualTo("/activity ?state=in-doubt&most=100");
+        browser.value("document.querySelector('#running-reload').click()");
+        browser.await("asked.has('?state=running&most=100')");
+    }
+
+    /** The sample has no job, so the page gets a list like those of {@code RecordsResourceTest}. */
+    @Test
+    void jobThatThrew_readsFailed_andPeriodsAreRounded() {
+        browser.await("document.querySelector('#jobs-status').textContent");
+        browser.value("""
+                (() => {
+                  const jobs = [
+                    { operation: "a", state: "overdue", failed: true, periodMillis: 9970, record: { id: "a", state: "free" } },
+                    { operation: "b", state: "overdue", failed: false, periodMillis: 299970, record: { id: "b", state: "free" } },
+                  ];
+                  const send = window.fetch;
+                  window.fetch = async (url, init) => (url.includes("/jobs") ? Response.json({ jobs }) : send(url, init));
+                  document.querySelector("#jobs-reload").click();
+                })()""");
+
+        browser.await("document.querySelector('#jobs tr[data-key=b]')");
+        assertThat(readText("#jobs")).contains("1 failed, 1 overdue", "failed · period 10 s", "overdue · period 5 min");
+    }
+
+    private String searchByPart(String part) {
+        browser.value("document.querySelector('#part').focus(), document.querySelector('#part').select()");
+        browser.type(part);
+        browser.press(ENTER);
+        browser.await("!document.querySelector('#calls form button').disabled");
+        return readText("#calls");
+    }
+
+    private String readText(String selector) {
+        return browser.text("document.querySelector('" + selector + "').innerText");
     }
 
     private void openFound(String charge) {

@@ -5,9 +5,9 @@ package io.idempotent.internal.store.datasource.database;
 import java.util.Optional;
 
 import io.idempotent.DocumentNumbers;
-import io.idempotent.IdempotencyRecords;
 import io.idempotent.internal.protocol.reconcile.ReconciliationJob;
 import io.idempotent.internal.store.sql.SqlStore;
+import io.idempotent.internal.store.sql.admin.OperatorRecords;
 import io.idempotent.internal.store.sql.admin.PacedPurge;
 import io.idempotent.internal.store.tiered.TieredStore;
 import io.idempotent.spi.Digest;
@@ -30,7 +30,7 @@ public record OpenDatabase(
         IdempotencyStore durable,
         Optional<Digest> identity,
         DocumentNumbers numbers,
-        IdempotencyRecords records,
+        OperatorRecords records,
         ReconciliationJob reconciliation,
         PacedPurge purge) {
 

@@ -10,22 +10,27 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
+import io.idempotent.IdempotencyException;
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.PeriodicJob;
+import io.idempotent.internal.bridge.RecordDetails;
+import io.idempotent.internal.bridge.SearchResult;
+import io.idempotent.internal.store.sql.admin.OperatorRecords;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The base of an {@link IdempotencyRecords} that covers several databases. Row ids are not unique across databases, so
  * a subclass appends the database's name to each record's id. This class sends each change to that database.
  */
-public abstract class RoutedRecords implements IdempotencyRecords {
+public abstract class RoutedRecords implements OperatorRecords {
     private static final Comparator<IdempotencyRecord> OLDEST_FIRST = Comparator.comparing(IdempotencyRecord::since);
 
     /** Applies the function to the records of the database that the id names. It gets the id without that name. */
-    protected abstract <T> Optional<T> on(String id, BiFunction<IdempotencyRecords, String, Optional<T>> step);
+    protected abstract <T> Optional<T> on(String id, BiFunction<OperatorRecords, String, Optional<T>> step);
 
     /** Encodes the name of a database for an id, which must be safe in a URL. */
     protected static String encoded(String name) {
@@ -67,9 +72,25 @@ public abstract class RoutedRecords implements IdempotencyRecords {
                 job.record().map(change));
     }
 
-    private boolean change(String id, BiPredicate<IdempotencyRecords, String> step) {
+    private boolean change(String id, BiPredicate<OperatorRecords, String> step) {
         return on(id, (records, local) -> Optional.of(step.test(records, local)))
                 .orElse(false);
+    }
+
+    /** Runs the search of one database, and reports a gap if that database cannot be opened or does not respond. */
+    protected static SearchResult searchOrReportGap(Supplier<SearchResult> search) {
+        try {
+            return search.get();
+        } catch (IdempotencyException unavailable) {
+            return SearchResult.EMPTY.withGap(SearchResult.Reason.UNAVAILABLE);
+        }
+    }
+
+    @Override
+    public Optional<RecordDetails> readDetails(String id) {
+        return on(id, OperatorRecords::readDetails)
+                .map(details -> details.mapRecord(
+                        local -> withIdSuffix(local, id.substring(local.id().length()))));
     }
 
     @Override
@@ -128,7 +149,7 @@ public abstract class RoutedRecords implements IdempotencyRecords {
     }
 
     /** Lists records of one database. */
-    protected interface Query extends Function<IdempotencyRecords, List<IdempotencyRecord>> {}
+    protected interface Query extends Function<OperatorRecords, List<IdempotencyRecord>> {}
 
     /** Runs a query on each database, and returns the first records in the given order. */
     protected abstract List<IdempotencyRecord> list(Query query, Comparator<IdempotencyRecord> order, int most);

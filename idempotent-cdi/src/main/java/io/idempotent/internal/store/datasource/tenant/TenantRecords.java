@@ -7,13 +7,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.PeriodicJob;
+import io.idempotent.internal.bridge.SearchResult;
 import io.idempotent.internal.store.datasource.database.RoutedRecords;
+import io.idempotent.internal.store.sql.admin.OperatorRecords;
 import io.idempotent.internal.store.sql.admin.SqlJobs;
+import io.idempotent.spi.Monitoring.State;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +40,27 @@ public final class TenantRecords extends RoutedRecords {
                 tenant,
                 (owner, database) ->
                         database.records().find(operation, tenant, caller, key).map(found -> in(owner, found)));
+    }
+
+    /**
+     * Searches one database after the other. The search does not run inside {@link TenantOverview#fromAll}, which would
+     * take a database for down if it is merely large.
+     */
+    @Override
+    public SearchResult findByKeyPart(String part, int most, BooleanSupplier isTimeUp) {
+        boolean wereAllUp = databases.state() == State.UP;
+        List<Optional<String>> tenants = databases.fromAll((tenant, database) -> List.of(tenant));
+        SearchResult all = wereAllUp && databases.state() == State.UP
+                ? SearchResult.EMPTY
+                : SearchResult.EMPTY.withGap(SearchResult.Reason.UNAVAILABLE);
+        TenantOverview.Query<Optional<SearchResult>> search =
+                (tenant, database) -> Optional.of(database.records().findByKeyPart(part, most, isTimeUp));
+        for (Optional<String> tenant : tenants) {
+            SearchResult ofOne =
+                    searchOrReportGap(() -> databases.inOne(tenant, search).orElse(SearchResult.EMPTY));
+            all = all.merge(ofOne.mapRecords(found -> in(tenant, found)), most);
+        }
+        return all;
     }
 
     /**
@@ -81,7 +106,7 @@ public final class TenantRecords extends RoutedRecords {
     }
 
     @Override
-    protected <T> Optional<T> on(String id, BiFunction<IdempotencyRecords, String, Optional<T>> step) {
+    protected <T> Optional<T> on(String id, BiFunction<OperatorRecords, String, Optional<T>> step) {
         int separator = id.indexOf(SEPARATOR);
         Optional<String> tenant = separator < 0 ? Optional.empty() : Optional.of(decoded(id.substring(separator + 1)));
         String local = separator < 0 ? id : id.substring(0, separator);

@@ -234,6 +234,8 @@ public enum AdminStatement implements Sql {
             "{outcome_kind} = :gone_kind",
             "result_length",
             "OCTET_LENGTH(result)",
+            "key_length",
+            "OCTET_LENGTH(key_text)",
             "as_claimed",
             AS_CLAIMED,
             "held_until",

@@ -62,7 +62,7 @@ record JobRow(RecordRow record, Optional<RunNote.Tick> tick) {
             case SUCCEEDED -> dueAfterSuccess();
             case IN_PROGRESS -> Optional.of(record.heldUntil());
             case RELEASED, RELEASED_BY_COMMIT, IN_DOUBT ->
-                followsSchedule && !hasFailed() ? Optional.empty() : Optional.of(record.since());
+                followsSchedule && !record.hasFailed() ? Optional.empty() : Optional.of(record.since());
         };
     }
 
@@ -83,14 +83,6 @@ record JobRow(RecordRow record, Optional<RunNote.Tick> tick) {
         }
         boolean isLate = sinceDue.compareTo(GRACE) > 0
                 || period.filter(length -> sinceDue.compareTo(length) > 0).isPresent();
-        return hasFailed() || isLate ? State.OVERDUE : State.WAITING;
-    }
-
-    /**
-     * Returns whether the last run has failed. If an operator or the reconciler releases a row, a note with the reason
-     * is stored. So a released row without a note is that of a failed run.
-     */
-    private boolean hasFailed() {
-        return record.state() == Row.State.RELEASED && record.note().isEmpty();
+        return record.hasFailed() || isLate ? State.OVERDUE : State.WAITING;
     }
 }

@@ -151,6 +151,14 @@ public record RecordRow(
                 && resultLength == ProvisionalClaim.LENGTH;
     }
 
+    /**
+     * Returns whether the last attempt has failed. If an operator or the reconciler releases a row, a note with the
+     * reason is stored. So a released row without a note is that of a failed attempt.
+     */
+    boolean hasFailed() {
+        return state == State.RELEASED && note.isEmpty();
+    }
+
     IdempotencyRecord.State shownState() {
         if (isUnfinishedClaim()) {
             return IdempotencyRecord.State.IN_DOUBT;

@@ -9,7 +9,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.idempotent.DocumentNumbers;
-import io.idempotent.IdempotencyRecords;
 import io.idempotent.internal.protocol.attempt.EventPublisher;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.protocol.reconcile.InDoubtRecords;
@@ -57,7 +56,7 @@ public record SqlAdmin(SqlDatabase database) {
      * @param inFront the store that calls use, including its cache if it has one
      * @param operations the operations by name; more may be added later
      */
-    public IdempotencyRecords records(
+    public OperatorRecords records(
             IdempotencyStore inFront, Map<String, Operation> operations, EventPublisher events, boolean showsKeys) {
         return new SqlRecords(database, inFront, operations, events, showsKeys);
     }

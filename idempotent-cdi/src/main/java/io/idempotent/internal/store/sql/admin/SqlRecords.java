@@ -7,15 +7,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.IdempotencyRecord;
-import io.idempotent.IdempotencyRecords;
 import io.idempotent.PeriodicJob;
 import io.idempotent.Refusal;
+import io.idempotent.internal.bridge.RecordDetails;
+import io.idempotent.internal.bridge.SearchResult;
 import io.idempotent.internal.protocol.attempt.EventPublisher;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.protocol.reconcile.InDoubtRecords.InDoubtRecord;
@@ -48,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * checks that it is still what the operator saw. The update then applies only if the row still has the same owner and
  * attempt number. Thread-safe.
  */
-final class SqlRecords implements IdempotencyRecords {
+final class SqlRecords implements OperatorRecords {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
 
     private static final int MAX_KEY_VARIANTS = 64;
@@ -81,8 +83,14 @@ final class SqlRecords implements IdempotencyRecords {
             String operation, Optional<String> tenant, Optional<String> caller, @Nullable Object... key) {
         List<CanonicalValue> given = KeyTemplate.ofValues(operation, KeyCompiler.searched(key), new Object[0])
                 .parts();
-        return keyVariants(given).stream()
-                .flatMap(parts -> find(DigestEncoder.digest(tenant, caller, operation, parts)).stream())
+        // The keys of unauthenticated requests are stored under a caller whose name is the empty string.
+        List<Optional<String>> callers = caller.isPresent() ? List.of(caller) : List.of(caller, Optional.of(""));
+        List<Digest> digests = callers.stream()
+                .flatMap(name ->
+                        keyVariants(given).stream().map(parts -> DigestEncoder.digest(tenant, name, operation, parts)))
+                .toList();
+        return digests.stream()
+                .flatMap(digest -> find(digest).stream())
                 .findFirst()
                 .map(this::toRecord);
     }
@@ -135,6 +143,20 @@ final class SqlRecords implements IdempotencyRecords {
         return Stream.of(part, part.asConstant())
                 .distinct()
                 .map(meant -> Stream.concat(before.stream(), Stream.of(meant)).toList());
+    }
+
+    @Override
+    public SearchResult findByKeyPart(String part, int most, BooleanSupplier isTimeUp) {
+        return new KeyPartSearch(database, operations, this::toDetails, part, most, isTimeUp).run();
+    }
+
+    @Override
+    public Optional<RecordDetails> readDetails(String id) {
+        return readIfUnchanged(id).map(this::toDetails);
+    }
+
+    private RecordDetails toDetails(RecordRow row) {
+        return new RecordDetails(toRecord(row), row.attempt().reservedAt(), row.hasFailed());
     }
 
     @Override

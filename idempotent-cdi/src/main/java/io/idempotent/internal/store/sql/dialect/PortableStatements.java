@@ -50,6 +50,7 @@ final class PortableStatements {
         all.put("lacks_outcome_kind", syntax.lacksOutcomeKind());
         all.put("has_gone_kind", syntax.hasGoneKind());
         all.put("result_length", syntax.lengthFunction() + "(result)");
+        all.put("key_length", syntax.lengthFunction() + "(key_text)");
         all.put("without_locks", syntax.withoutLocks());
         return all;
     }

@@ -8,12 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecord.State;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.KeyType;
 import io.idempotent.Recovery;
+import io.idempotent.internal.bridge.SearchResult;
 import io.idempotent.internal.protocol.attempt.EventPublisher;
 import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.protocol.reconcile.InDoubtRecords.InDoubtRecord;
@@ -50,7 +52,7 @@ class SqlRecordsTest extends AbstractSqlTest {
         fixture.clear();
     }
 
-    private IdempotencyRecords records() {
+    private OperatorRecords records() {
         return SqlAdmin.of(store).records(store, Map.of(), EventPublisher.NONE, false);
     }
 
@@ -67,6 +69,21 @@ class SqlRecordsTest extends AbstractSqlTest {
     private InDoubtRecord turn() throws Exception {
         InDoubtRecord due = SqlAdmin.of(store).doubts().due("operation", 10).get(0);
         return SqlAdmin.of(store).doubts().claim(due, HOUR).orElseThrow();
+    }
+
+    @Test
+    void searchThatTimesOut_returnsWhatItHasFound_andSaysSo() {
+        inDoubt();
+        inDoubt();
+        AtomicInteger looksAtTheClock = new AtomicInteger();
+
+        SearchResult late = records().findByKeyPart("key", 10, () -> looksAtTheClock.incrementAndGet() > 1);
+        SearchResult inTime = records().findByKeyPart("key", 10, () -> false);
+
+        assertThat(late.calls()).hasSize(1);
+        assertThat(late.gaps()).anyMatch(gap -> gap.reason() == SearchResult.Reason.TIMEOUT);
+        assertThat(inTime.calls()).hasSize(2);
+        assertThat(inTime.gaps()).noneMatch(gap -> gap.reason() == SearchResult.Reason.TIMEOUT);
     }
 
     @Test

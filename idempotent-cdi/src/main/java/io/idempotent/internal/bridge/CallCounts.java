@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.bridge;
+
+import io.idempotent.spi.Monitoring;
+
+/**
+ * Divides the calls of one operation and minute by what their callers got. Each call is in exactly one of the counts.
+ *
+ * @param ran the calls whose method ran to a result
+ * @param replayed the duplicates that got the first call's result, or were skipped without an error
+ * @param rejected the calls that did not run, and got an error
+ * @param failed the calls whose method ran and failed, or may have failed
+ */
+public record CallCounts(Monitoring.Minute minute, int ran, int replayed, int rejected, int failed) {}

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.store.sql.admin;
+
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+import io.idempotent.IdempotencyRecords;
+import io.idempotent.internal.bridge.RecordDetails;
+import io.idempotent.internal.bridge.SearchResult;
+
+/** Adds the queries that only the console uses to the public {@link IdempotencyRecords}. */
+public interface OperatorRecords extends IdempotencyRecords {
+
+    /**
+     * Lists the newest calls whose key has the given part. A database that fails is a gap in the result.
+     *
+     * @param isTimeUp ends the search after its current statement
+     */
+    SearchResult findByKeyPart(String part, int most, BooleanSupplier isTimeUp);
+
+    /** Reads a record by its id. Returns empty if the record has changed since that id was given out. */
+    Optional<RecordDetails> readDetails(String id);
+}
