@@ -55,7 +55,7 @@ class ManualReconciliationTest extends AbstractSqlTest {
         try {
             String page =
                     Files.readString(Path.of(System.getProperty("basedir", "."), "../docs/operations/runbooks.md"));
-            String section = page.substring(page.indexOf("## Settling by hand"), page.indexOf("## Run again"));
+            String section = page.substring(page.indexOf("## Settling by hand"), page.indexOf("## A job hangs"));
             return BLOCK.matcher(section)
                     .results()
                     .map(block -> COMMENT.matcher(block.group(1)).replaceAll(""))
