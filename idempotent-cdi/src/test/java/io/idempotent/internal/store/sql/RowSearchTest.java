@@ -161,6 +161,7 @@ class RowSearchTest extends AbstractSqlTest {
                     AdminStatement.EXPIRED, "ix_idem_expiry",
                     AdminStatement.EXPIRED_LEASES, "ix_idem_lease_end",
                     AdminStatement.DUE_FOR_RECONCILIATION, "ix_idem_doubt",
+                    AdminStatement.OLDEST_IN_DOUBT, "ix_idem_doubt",
                     AdminStatement.OPERATIONS_IN_DOUBT, "ix_idem_doubt");
             for (AdminStatement step : indexes.keySet()) {
                 assertThat(plan(migrated, migrated.textOf(step)))
@@ -168,8 +169,6 @@ class RowSearchTest extends AbstractSqlTest {
                         .contains(indexes.get(step))
                         .doesNotContain("Seq Scan on idempotency_reservation");
             }
-            assertThat(plan(migrated, migrated.textOf(AdminStatement.OLDEST_RECORDS)))
-                    .contains("ix_idem_doubt");
         }
     }
 }

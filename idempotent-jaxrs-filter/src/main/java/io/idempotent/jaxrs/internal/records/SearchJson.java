@@ -50,7 +50,8 @@ public final class SearchJson {
     private static String explain(Reason reason) {
         return switch (reason) {
             case LIMIT -> "More calls have this part, and only the newest are listed. Search for a rarer part.";
-            case TIMEOUT -> "The search timed out before it had read all records." + USE_WHOLE_KEY;
+            case TIMEOUT ->
+                "The search timed out before it had checked all records. Find an older call by its whole key.";
             case UNAVAILABLE ->
                 "A database did not respond, or has an unreadable record. Check the log, and search again.";
             case KEY_NOT_STORED ->

@@ -74,7 +74,7 @@ class DemoPageIT extends WithBrowser {
                 URI.create(browser.text("document.querySelector('#answer a').href")),
                 "document.querySelector('#doubts tbody tr') && document.querySelector('#activity tbody tr')");
         browser.await("document.querySelector('#age').textContent === 'live'");
-        browser.look(1040, 860, "light");
+        browser.look(1040, 885, "light");
         picture("console");
 
         browser.open(ledger, "document.querySelector('#entries tr')");

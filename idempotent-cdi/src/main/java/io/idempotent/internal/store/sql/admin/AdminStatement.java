@@ -72,9 +72,9 @@ public enum AdminStatement implements Sql {
     RECORD(Locks.NONE, """
             SELECT {record} WHERE r.id = :id"""),
 
-    /** Lists the records that are in doubt, or those that are running, for the console. The oldest come first. */
-    OLDEST_RECORDS(Locks.NONE, """
-            SELECT {record} WHERE r.state = :state ORDER BY COALESCE(r.doubt_at, r.reserved_at), r.id {limit}"""),
+    /** Lists the records that are in doubt, oldest first. An open console polls this query, so it needs an index. */
+    OLDEST_IN_DOUBT(Locks.NONE, """
+            SELECT {record} WHERE r.state = 'D' ORDER BY r.doubt_at, r.id {limit}"""),
 
     /**
      * Lists for the console the completed calls that threw an exception, and the claims that the database committed

@@ -54,7 +54,9 @@ final class KeyCondition {
     private String matchAny(Stream<String> alternatives) {
         List<String> conditions = new ArrayList<>();
         for (String pattern : alternatives.distinct().toList()) {
-            conditions.add("r.key_text LIKE :" + nameParameter(patterns.size()) + " ESCAPE '!'");
+            // An ESCAPE clause can cost time for each row. Without one, some databases take a backslash as the escape.
+            String escape = pattern.contains("!") || pattern.contains("\\") ? " ESCAPE '!'" : "";
+            conditions.add("r.key_text LIKE :" + nameParameter(patterns.size()) + escape);
             patterns.add(pattern);
         }
         return "(" + String.join(" OR ", conditions) + ")";

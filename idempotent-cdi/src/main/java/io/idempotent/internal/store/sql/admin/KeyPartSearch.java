@@ -77,8 +77,21 @@ final class KeyPartSearch {
                 Stream.concat(Stream.of(KeyLayout.PLAIN), layouts).toList());
     }
 
+    /** Looks for the calls before the gaps, because the calls matter more if there is no time for both. */
     SearchResult run() {
-        SearchResult found = SearchResult.EMPTY;
+        SearchResult calls = scan(
+                SearchResult.EMPTY,
+                (found, range) -> found.merge(searchRange(range.and("earliest", earliestToList(found))), most));
+        return scan(calls, (found, range) -> found.withGaps(gaps.findIn(range)));
+    }
+
+    /** Adds to a result what it finds in the rows from <code>:first_id</code> to <code>:last_id</code>. */
+    private interface RangeReader {
+        SearchResult addTo(SearchResult found, Parameters range) throws Exception;
+    }
+
+    private SearchResult scan(SearchResult before, RangeReader reader) {
+        SearchResult found = before;
         long unreadUpTo = Long.MAX_VALUE;
         try {
             while (!isTimeUp.getAsBoolean()) {
@@ -88,8 +101,7 @@ final class KeyPartSearch {
                 }
                 unreadUpTo = last.get() - IDS_PER_RANGE;
                 Parameters range = Parameters.of("first_id", unreadUpTo + 1).and("last_id", last.get());
-                found = found.merge(searchRange(range.and("earliest", earliestToList(found))), most);
-                found = found.withGaps(gaps.findIn(range));
+                found = reader.addTo(found, range);
             }
             return found.withGap(Reason.TIMEOUT);
         } catch (Exception failure) {
@@ -121,7 +133,7 @@ final class KeyPartSearch {
             page = readPageAfter(page, range);
             for (Optional<RecordRow> row : page.rows()) {
                 found = found.merge(check(row), most);
-                // If the time is up, run() reports that.
+                // If the time is up, scan() reports that.
                 if (found.isOverLimit() || isTimeUp.getAsBoolean()) {
                     return found;
                 }

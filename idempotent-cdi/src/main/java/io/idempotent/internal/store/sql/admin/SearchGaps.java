@@ -32,9 +32,6 @@ final class SearchGaps {
     /** A text is cut between two characters, and an escaped character takes up to ten places in its column. */
     private static final int SHORTEST_CUT_TEXT = Row.KEY_LENGTH - 9;
 
-    /** Some databases allow no longer list. The query then also returns the other operations, which have no gap. */
-    private static final int MAX_NAMES = 1000;
-
     /** The library's own rows have these operations. */
     static final List<String> INTERNAL = List.of(SecretRecords.OPERATION, "batch marker");
 
@@ -45,31 +42,24 @@ final class SearchGaps {
                    MAX(CASE WHEN {key_length} >= :cut THEN 1 ELSE 0 END) AS key_cut
             FROM {reservation}
             WHERE id >= :first_id AND id <= :last_id
-              AND (key_text IN (:not_stored, :erased) OR {key_length} >= :cut OR operation NOT IN (:operation))
             GROUP BY operation ORDER BY operation {limit}""");
+
+    private static final Parameters MARKS = Parameters.of("not_stored", KeyText.NOT_STORED)
+            .and("erased", KeyText.ERASED)
+            .and("cut", SHORTEST_CUT_TEXT)
+            .and("limit", KeyPartSearch.IDS_PER_RANGE);
 
     private final SqlDatabase database;
     private final Map<String, Operation> operations;
-    private final Parameters filter;
 
     SearchGaps(SqlDatabase database, Map<String, Operation> operations) {
         this.database = database;
         this.operations = operations;
-        List<String> searchable = Stream.concat(INTERNAL.stream(), operations.keySet().stream())
-                .filter(name -> findReason(name).isEmpty())
-                .flatMap(name -> database.spellings(name).stream())
-                .limit(MAX_NAMES)
-                .toList();
-        this.filter = Parameters.of("operation", searchable)
-                .and("not_stored", KeyText.NOT_STORED)
-                .and("erased", KeyText.ERASED)
-                .and("cut", SHORTEST_CUT_TEXT)
-                .and("limit", KeyPartSearch.IDS_PER_RANGE);
     }
 
     /** Returns the gaps among the rows from <code>:first_id</code> to <code>:last_id</code>. */
     Stream<Gap> findIn(Parameters range) throws Exception {
-        return database.inNewTransaction(session -> session.find(OF_RANGE, this::read, filter.and(range))).stream()
+        return database.inNewTransaction(session -> session.find(OF_RANGE, this::read, MARKS.and(range))).stream()
                 .flatMap(List::stream);
     }
 

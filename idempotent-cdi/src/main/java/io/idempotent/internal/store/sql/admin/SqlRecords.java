@@ -55,6 +55,10 @@ final class SqlRecords implements OperatorRecords {
 
     private static final int MAX_KEY_VARIANTS = 64;
 
+    /** This query can read the whole table, so it is not an {@link AdminStatement}, which the startup checks may run. */
+    private static final Sql OLDEST_RUNNING = Sql.of(Sql.Locks.NONE, """
+            SELECT {record} WHERE r.state = 'P' ORDER BY r.reserved_at, r.id {limit}""");
+
     private final SqlDatabase database;
     private final SqlInDoubtRecords doubts;
     private final IdempotencyStore durable;
@@ -161,12 +165,12 @@ final class SqlRecords implements OperatorRecords {
 
     @Override
     public List<IdempotencyRecord> inDoubt(int most) {
-        return readOldest(State.IN_DOUBT, most);
+        return readOldest(AdminStatement.OLDEST_IN_DOUBT, most);
     }
 
     @Override
     public List<IdempotencyRecord> running(int most) {
-        return readOldest(State.IN_PROGRESS, most);
+        return readOldest(OLDEST_RUNNING, most);
     }
 
     /**
@@ -200,8 +204,8 @@ final class SqlRecords implements OperatorRecords {
         return runOrReject(() -> new SqlJobs(database, operations).list(most, this::toRecord));
     }
 
-    private List<IdempotencyRecord> readOldest(State state, int most) {
-        return readRows(AdminStatement.OLDEST_RECORDS, Parameters.of("state", state), most).stream()
+    private List<IdempotencyRecord> readOldest(Sql query, int most) {
+        return readRows(query, Parameters.NONE, most).stream()
                 .flatMap(Optional::stream)
                 .map(this::toRecord)
                 .toList();

@@ -161,23 +161,14 @@ final class PostgresStatements {
             SELECT operation, COUNT(*) AS records, MIN(doubt_at) AS oldest
             FROM {reservation} WHERE state = 'D' AND ask_at IS NOT NULL GROUP BY operation""";
 
-    /**
-     * Lists the oldest records in the requested state, which is either "in doubt" (D) or "in progress" (P). Each state
-     * has its own subquery, and only one of the two runs. That lets the subquery for state D use the partial index of
-     * {@code migration-3.sql}.
-     */
-    private static final String OLDEST_RECORDS = """
-            WITH wanted AS (SELECT CAST(:state AS CHAR(1)) AS state)
-            SELECT * FROM (
-              SELECT {record} WHERE (SELECT state FROM wanted) = 'D' AND r.state = 'D' AND r.ask_at IS NOT NULL
-              UNION ALL
-              SELECT {record} WHERE (SELECT state FROM wanted) = 'P' AND r.state = 'P') AS r
-            ORDER BY COALESCE(r.doubt_at, r.reserved_at), r.id {limit}""";
+    /** Lists the records in doubt. The condition on {@code ask_at} lets this query use the partial index, too. */
+    private static final String OLDEST_IN_DOUBT = """
+            SELECT {record} WHERE r.state = 'D' AND r.ask_at IS NOT NULL ORDER BY r.doubt_at, r.id {limit}""";
 
     /** The shared statements that have a different text on PostgreSQL. */
     static final Map<Sql, String> TEMPLATES = Map.of(
             SqlStatement.RESERVE, RESERVE + UNLESS_PRESENT,
-            AdminStatement.OLDEST_RECORDS, OLDEST_RECORDS,
+            AdminStatement.OLDEST_IN_DOUBT, OLDEST_IN_DOUBT,
             SqlStatement.COMPLETE, COMPLETE_APART,
             AdminStatement.OPERATIONS_IN_DOUBT, OPERATIONS_IN_DOUBT,
             AdminStatement.ORPHANED_LEASES, ORPHANED_LEASES);
