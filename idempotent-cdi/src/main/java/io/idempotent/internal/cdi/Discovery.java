@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
+import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import io.idempotent.internal.support.platform.Helidon;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -150,6 +152,12 @@ public class Discovery implements Extension {
                 .map(declaration -> declaration.getAnnotation(Priority.class))
                 .map(Priority::value)
                 .orElse(null);
+    }
+
+    void observeTransactions(@Observes AfterBeanDiscovery discovery) {
+        if (Helidon.hasHibernate()) {
+            InnerTransactions.addObserverOnHelidon(discovery);
+        }
     }
 
     void recordComponent(@Observes ProcessInjectionTarget<?> found) {

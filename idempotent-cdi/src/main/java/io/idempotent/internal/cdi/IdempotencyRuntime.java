@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
+import java.util.function.Consumer;
 import java.util.List;
 import java.util.Optional;
 
@@ -97,6 +98,9 @@ public class IdempotencyRuntime {
     void start(
             @Observes @Initialized(ApplicationScoped.class) @Priority(Interceptor.Priority.LIBRARY_BEFORE)
                     Object application) {
+        if (ClosedJpaGuard.canSeeInnerTransactions()) {
+            InnerTransactions.Observer.reportTo(library);
+        }
         if (!isQuarkus()) {
             awaitsServlets = GlassFish.firesStartupEarly(lookup())
                     || (ServerLookup.hasClass("jakarta.servlet.ServletContext")
@@ -231,7 +235,6 @@ public class IdempotencyRuntime {
         if (isQuarkus() && library.ifStarted().isPresent()) {
             Quarkus.pauseScheduler(lookup());
         }
-        library.ifStarted().flatMap(Library::jpaGuard).ifPresent(ClosedJpaGuard::watchFactories);
         awaitRunningCalls();
     }
 
@@ -241,7 +244,7 @@ public class IdempotencyRuntime {
      * it runs (see {@link #deliver}).
      */
     public void awaitRunningCalls() {
-        shutdown().ifPresent(GracefulShutdown::awaitBegun);
+        awaitWatchingJpa(GracefulShutdown::awaitBegun);
     }
 
     /**
@@ -260,7 +263,15 @@ public class IdempotencyRuntime {
      */
     void beforeDestroyed(
             @Observes @BeforeDestroyed(ApplicationScoped.class) @Priority(Integer.MAX_VALUE) Object application) {
-        shutdown().ifPresent(GracefulShutdown::awaitIdle);
+        awaitWatchingJpa(GracefulShutdown::awaitIdle);
+    }
+
+    /** Looks for Hibernate's factories twice, because a call can open one during the wait. */
+    private void awaitWatchingJpa(Consumer<GracefulShutdown> wait) {
+        Optional<ClosedJpaGuard> guard = library.ifStarted().flatMap(Library::jpaGuard);
+        guard.ifPresent(ClosedJpaGuard::watchFactories);
+        shutdown().ifPresent(wait);
+        guard.ifPresent(ClosedJpaGuard::watchFactories);
     }
 
     /** Returns the object that waits for running calls, or empty if the library has not started. */

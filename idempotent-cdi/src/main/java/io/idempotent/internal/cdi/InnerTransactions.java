@@ -2,6 +2,15 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
+import io.idempotent.internal.support.settings.Message;
+import io.idempotent.internal.support.settings.Problem;
+import io.idempotent.internal.support.settings.Warnings;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.event.Startup;
+import io.idempotent.internal.cdi.runtime.LazyLibrary;
+import io.idempotent.internal.support.platform.Helidon;
 import java.util.Set;
 
 import jakarta.enterprise.context.BeforeDestroyed;
@@ -22,12 +31,13 @@ import jakarta.enterprise.lang.model.AnnotationInfo;
 
 import io.idempotent.internal.cdi.runtime.ClosedJpaGuard;
 import io.idempotent.internal.cdi.runtime.Library;
-import io.idempotent.internal.support.platform.QuarkusJpa;
+import io.idempotent.internal.support.platform.Quarkus;
 import io.idempotent.internal.tx.ServerTransactions;
 
 /**
- * Reports new transactions to the {@link ClosedJpaGuard} on Quarkus. The guard would otherwise miss a transaction that
- * begins and ends inside an idempotent method, such as that of a service which the method calls.
+ * Reports new transactions to the {@link ClosedJpaGuard} on Quarkus and Helidon. The guard would otherwise miss a
+ * transaction that begins and ends inside an idempotent method, such as that of a service which the method calls.
+ * Application servers fire no event for every new transaction, so the guard only warns there.
  */
 @SkipIfPortableExtensionPresent(Discovery.class)
 public class InnerTransactions implements BuildCompatibleExtension {
@@ -39,7 +49,7 @@ public class InnerTransactions implements BuildCompatibleExtension {
     /** Records whether the application observes the start or the end of request contexts. */
     @Registration(types = Object.class)
     public void recordObserver(ObserverInfo observer) {
-        if (QuarkusJpa.isPresent() && observer.qualifiers().stream().anyMatch(InnerTransactions::isRequestEvent)) {
+        if (Quarkus.hasHibernate() && observer.qualifiers().stream().anyMatch(InnerTransactions::isRequestEvent)) {
             hasRequestObserver = true;
         }
     }
@@ -59,7 +69,12 @@ public class InnerTransactions implements BuildCompatibleExtension {
      */
     @Synthesis
     public void addObserver(SyntheticComponents components) {
-        if (QuarkusJpa.isPresent() && !hasRequestObserver) {
+        if (!Quarkus.hasHibernate()) {
+            return;
+        }
+        if (hasRequestObserver) {
+            components.addObserver(Startup.class).observeWith(GapWarning.class);
+        } else {
             components
                     .addObserver(Object.class)
                     .qualifier(Initialized.Literal.of(ServerTransactions.loadScope()))
@@ -67,19 +82,55 @@ public class InnerTransactions implements BuildCompatibleExtension {
         }
     }
 
-    /** Quarkus notifies this observer on the thread that has begun a transaction. */
+    /** Adds the same observer on Helidon, where {@link Discovery} runs in place of this extension. */
+    static void addObserverOnHelidon(AfterBeanDiscovery beans) {
+            beans.addObserverMethod()
+                    .observedType(Object.class)
+                    .qualifiers(Initialized.Literal.of(ServerTransactions.loadScope()))
+                    .notifyWith(event -> Observer.guardIfCallsRun());
+    }
+
+    /** The runtime notifies this observer on the thread that has begun a transaction. */
     public static class Observer implements SyntheticObserver<Object> {
-        @Override
-        public void observe(EventContext<Object> event, Parameters parameters) {
-            CDI.current().select(IdempotencyRuntime.class).forEach(Observer::guardIfCallsRun);
+        /** The field is static, because Quarkus creates an observer for each event. A live reload replaces its value. */
+        private static volatile @Nullable LazyLibrary library;
+
+        /** Names the library of the application that is starting. */
+        static void reportTo(LazyLibrary starting) {
+            library = starting;
         }
 
-        private static void guardIfCallsRun(IdempotencyRuntime runtime) {
-            runtime.library()
-                    .ifStarted()
-                    .filter(library -> !library.drivers().running().isEmpty())
+        @Override
+        public void observe(EventContext<Object> event, Parameters parameters) {
+            guardIfCallsRun();
+        }
+
+        private static void guardIfCallsRun() {
+            findStarted()
+                    .filter(started -> !started.drivers().running().isEmpty())
                     .flatMap(Library::jpaGuard)
                     .ifPresent(ClosedJpaGuard::guardCurrentTransaction);
+        }
+
+        private static Optional<Library> findStarted() {
+            return Optional.ofNullable(library).flatMap(LazyLibrary::ifStarted);
+        }
+    }
+
+    /** Warns at startup that the {@link Observer} is missing, if the application uses the library. */
+    public static class GapWarning implements SyntheticObserver<Startup> {
+        @Override
+        public void observe(EventContext<Startup> event, Parameters parameters) {
+            if (Observer.findStarted().isPresent()) {
+                Warnings.log(new Problem(
+                        Message.INNER_TRANSACTIONS_UNGUARDED,
+                        "shutdown",
+                        "The application observes the events of @RequestScoped, so the library cannot watch a transaction"
+                                + " that begins and ends inside an idempotent method. If a shutdown closes Hibernate during"
+                                + " such a transaction, the call counts as done without its writes. Call flush() at the end"
+                                + " of it, or put @Transactional on the idempotent method. If you have no such"
+                                + " transaction, nothing is wrong."));
+            }
         }
     }
 }

@@ -66,13 +66,16 @@ final class JtaAfterCommitTasks implements AfterCommitTasks {
         if (!registerWithManager(queue)) {
             registry.registerInterposedSynchronization(queue);
         }
+        // The pools of Payara, GlassFish and Open Liberty take a connection back in an ordinary callback. They register it
+        // when they hand the connection out, which can be as late as JPA's flush.
+        new JtaTransaction(registry, registry.getTransactionKey()).lastBeforeCommit(queue::registerAgain);
         registry.putResource(this, queue);
         return queue;
     }
 
     /**
-     * Registers the queue as an ordinary callback, if possible. That runs after the interposed ones, in which the pool
-     * takes its connection back, and the library notes the commit.
+     * Registers the queue as an ordinary callback, if possible. That runs after the interposed ones, in which some pools
+     * take their connection back, and the library notes the commit.
      */
     private boolean registerWithManager(TaskQueue queue) {
         Optional<TransactionManager> manager = lookUpServices().manager();
@@ -132,7 +135,14 @@ final class JtaAfterCommitTasks implements AfterCommitTasks {
          */
         @Override
         public void beforeCompletion() {
-            if (registrations.get() == 1 && registerWithManager(this)) {
+            if (registrations.get() == 1) {
+                registerAgain();
+            }
+        }
+
+        /** The tasks run when the last registration is notified. */
+        void registerAgain() {
+            if (registerWithManager(this)) {
                 registrations.incrementAndGet();
             }
         }

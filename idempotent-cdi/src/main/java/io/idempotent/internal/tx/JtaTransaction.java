@@ -121,7 +121,7 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
             return;
         }
         try {
-            register(() -> {}, once);
+            register(registry, () -> {}, once);
         } catch (RuntimeException rejected) {
             // The JTA synchronization could not be registered, because the transaction has just ended or can only roll
             // back. No callback will come, so report the transaction's end to the receiver here.
@@ -149,10 +149,37 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
 
     @Override
     public void beforeCommit(Runnable step) {
-        register(step, end -> {});
+        onCommitAttempt(() -> {
+            if (!hasFailed()) {
+                step.run();
+            }
+        });
     }
 
-    private void register(Runnable beforeCommit, Consumer<End> atEnd) {
+    /** Payara and GlassFish mark the transaction after a failed callback, and still run the interposed callbacks. */
+    private boolean hasFailed() {
+        return registry.getTransactionStatus() == Status.STATUS_MARKED_ROLLBACK;
+    }
+
+    @Override
+    public void lastBeforeCommit(Runnable step) {
+        beforeCommit(() -> {
+            try {
+                beforeCommit(step);
+            } catch (IllegalStateException tooLate) {
+                // The transaction manager accepts no further callback, so this is the last moment for the step.
+                step.run();
+            }
+        });
+    }
+
+    @Override
+    public void onCommitAttempt(Runnable listener) {
+        // The listener need not learn of the transaction's end, so it needs no second callback for that.
+        register(registry instanceof NotifyingRegistry notifying ? notifying.registry() : registry, listener, end -> {});
+    }
+
+    private static void register(TransactionSynchronizationRegistry registry, Runnable beforeCommit, Consumer<End> atEnd) {
         registry.registerInterposedSynchronization(new Synchronization() {
             @Override
             public void beforeCompletion() {

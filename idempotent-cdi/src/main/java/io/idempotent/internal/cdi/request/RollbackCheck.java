@@ -78,7 +78,7 @@ public final class RollbackCheck {
                 // This callback is registered before that of JPA, because a failed flush skips the later callbacks.
                 transaction
                         .filter(Transaction::isActive)
-                        .ifPresent(own -> own.beforeCommit(() -> hasBegunCommit = true));
+                        .ifPresent(own -> own.onCommitAttempt(() -> hasBegunCommit = true));
                 result = invocation.proceed();
                 return Mutiny.returnsUni(invocation.getMethod())
                         ? Unis.onFailure(result, () -> hasFailed = true)

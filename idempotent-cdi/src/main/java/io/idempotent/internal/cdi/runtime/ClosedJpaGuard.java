@@ -2,42 +2,76 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi.runtime;
 
+import io.idempotent.internal.support.settings.Message;
+import io.idempotent.internal.support.settings.Problem;
+import io.idempotent.internal.support.settings.Warnings;
+import java.util.TreeSet;
+import io.idempotent.internal.support.platform.Quarkus;
+import io.idempotent.internal.support.platform.Helidon;
+import io.idempotent.internal.tx.JtaTransaction;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.Set;
+import io.idempotent.internal.support.platform.HibernateSessions;
+import io.idempotent.internal.support.platform.HibernateFactories;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 import io.idempotent.internal.cdi.lookup.CdiLookup;
 import io.idempotent.internal.protocol.state.Transaction;
-import io.idempotent.internal.support.platform.QuarkusJpa;
 import io.idempotent.internal.tx.ServerTransactions;
 
 /**
- * Fails the commit of a transaction that has used JPA, if a shutdown has closed JPA since. Otherwise a call would be
- * recorded as done without its writes (see {@link QuarkusJpa}). {@link GracefulShutdown} cannot prevent that, because a
- * call may begin during its wait, or outlast it. This class is thread-safe.
+ * Fails the commit of a transaction that may have used Hibernate, if a shutdown or an undeployment has closed Hibernate
+ * since. Otherwise a call would be recorded as done without its writes (see {@link HibernateFactories}).
+ * {@link GracefulShutdown} cannot prevent that, because a call may begin during its wait, or outlast it. This class is
+ * thread-safe.
  */
 public final class ClosedJpaGuard {
-    private final CdiLookup server;
+    private final HibernateFactories factories;
     private final Supplier<Optional<Transaction>> transactions;
 
-    /** These factories were open when the shutdown began. The list is empty until then. */
-    private volatile List<?> factories = List.of();
+    /**
+     * These factories were open during the shutdown. The set is empty until then, because a running application may close
+     * a factory that it does not need any more.
+     */
+    private final Set<Object> watched = new CopyOnWriteArraySet<>();
 
-    private ClosedJpaGuard(CdiLookup server) {
-        this.server = server;
-        this.transactions = ServerTransactions.of(server);
+    private ClosedJpaGuard(HibernateFactories factories, Supplier<Optional<Transaction>> transactions) {
+        this.factories = factories;
+        this.transactions = transactions;
     }
 
-    /** Returns a guard on Quarkus with JPA, and empty on any other runtime. */
-    static Optional<ClosedJpaGuard> createIfNeeded(CdiLookup server) {
-        return QuarkusJpa.isPresent() ? Optional.of(new ClosedJpaGuard(server)) : Optional.empty();
+    /** Returns a guard if one of the application's modules can use Hibernate. */
+    static Optional<ClosedJpaGuard> createIfNeeded(CdiLookup server, List<ClassLoader> modules) {
+        return HibernateFactories.of(modules, server::findInstances)
+                .map(factories -> new ClosedJpaGuard(factories, ServerTransactions.of(server)));
     }
 
-    /** Begins to watch the application's factories. The shutdown calls this method before Quarkus closes them. */
+    /** Watches the factories that are open now. The shutdown calls this method before the runtime closes them. */
     public void watchFactories() {
-        factories = server.findInstances(QuarkusJpa.loadFactoryType()).stream()
-                .filter(QuarkusJpa::isOpen)
-                .toList();
+        watched.addAll(factories.findOpen());
+    }
+
+    /** Returns whether the runtime fires an event for each transaction that begins inside an idempotent method. */
+    public static boolean canSeeInnerTransactions() {
+        return Quarkus.hasHibernate() || Helidon.hasHibernate();
+    }
+
+    /**
+     * Warns of the calls that outlast the library on an application server. Such a call cannot be recorded as done after
+     * its transaction any more, but its caller can still get a result.
+     */
+    void warnOfUnguardedCalls(List<String> operations) {
+        if (!operations.isEmpty() && !watched.isEmpty() && !canSeeInnerTransactions()) {
+            Warnings.log(new Problem(
+                    Message.INNER_TRANSACTIONS_UNGUARDED,
+                    "shutdown",
+                    "The server closes Hibernate during calls of " + new TreeSet<>(operations) + ". Their own"
+                            + " transactions are safe. But a transaction that begins and ends inside such a method can now"
+                            + " commit without its writes. Call flush() at the end of it, or put @Transactional on the"
+                            + " idempotent method."));
+        }
     }
 
     /** Returns the calling thread's transaction, if it has one, and adds the check to that transaction's commit. */
@@ -49,7 +83,7 @@ public final class ClosedJpaGuard {
 
     private void addCheck(Transaction transaction) {
         try {
-            transaction.beforeCommit(this::requireFlush);
+            transaction.lastBeforeCommit(() -> requireFlush(transaction));
             transaction.put(this, true);
         } catch (RuntimeException rejected) {
             // A transaction that a timeout has just rolled back needs no check.
@@ -60,8 +94,11 @@ public final class ClosedJpaGuard {
     }
 
     /** Runs after Hibernate's flush. If the factories are still open now, they were open during that flush. */
-    private void requireFlush() {
-        if (!factories.stream().allMatch(QuarkusJpa::isOpen) && QuarkusJpa.mayHaveJoinedTransaction()) {
+    private void requireFlush(Transaction transaction) {
+        if (watched.stream().allMatch(HibernateFactories::isOpen)) {
+            return;
+        }
+        if (!(transaction instanceof JtaTransaction jta) || HibernateSessions.mayHaveJoined(jta.key())) {
             throw new IllegalStateException("The shutdown has closed JPA, so this transaction may lack its writes, and"
                     + " is rolled back. Retry the call on another node, or after the restart.");
         }

@@ -28,7 +28,7 @@ import io.idempotent.internal.support.settings.Warnings;
  * @param monitoring reports the health and activity of the library
  * @param registerMeters registers the meters with Micrometer, if the application uses it
  * @param shutdown waits for running calls
- * @param jpaGuard fails a commit after a shutdown has closed JPA, if the runtime needs that
+ * @param jpaGuard fails a commit after a shutdown has closed Hibernate, if the application has it
  * @param resources the resources to close when the application stops, in this order
  */
 public record Library(

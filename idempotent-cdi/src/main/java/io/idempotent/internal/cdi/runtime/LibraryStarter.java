@@ -203,11 +203,12 @@ final class LibraryStarter {
         startDatasources(datasources, status, background);
 
         Waiters waiting = createWaiters();
-        Optional<ClosedJpaGuard> jpaGuard = ClosedJpaGuard.createIfNeeded(server);
+        Optional<ClosedJpaGuard> jpaGuard = ClosedJpaGuard.createIfNeeded(server, application.modules());
         Drivers drivers = createDrivers(jpaGuard, renewals, waiting, background, events);
         monitors.publish(monitors.instruments(reconciliation, waiting, renewals, drivers), background, resources);
         GracefulShutdown shutdown =
                 new GracefulShutdown(drivers.running(), settings.shutdownTimeout(), settings.shutdownAwaitsAllCalls());
+        jpaGuard.ifPresent(guard -> resources.add(0, () -> guard.warnOfUnguardedCalls(drivers.running().operations())));
         resources.add(0, shutdown);
         return new Library(
                 drivers,

@@ -76,7 +76,7 @@ final class StageGuard {
         } else if (mode == Mode.ASKS_SERVER && transaction.get(watched).isEmpty()) {
             transaction.put(watched, true);
             transaction.beforeCommit(() -> {
-                if (transaction.isActive() && !serverRulesOutAbort(guard)) {
+                if (!serverRulesOutAbort(guard)) {
                     runEnlistingCheck(attempt, transaction, () -> askDriverAtCommit(attempt, guard));
                 }
             });

@@ -39,9 +39,28 @@ public interface Transaction {
      * Registers a step that runs just before the commit, after all callbacks that were registered earlier, such as the
      * one in which JPA flushes its entities. If the step throws, the transaction rolls back.
      *
+     * <p>The step does not run if an earlier callback has failed and so marked the transaction for rollback,
+     * because its own exception could hide that failure.
+     *
      * @param step the work to run as a part of the transaction
      */
     void beforeCommit(Runnable step);
+
+    /**
+     * Registers a step like {@link #beforeCommit}, which also follows the callbacks that are registered later. JPA
+     * registers its flush only when the transaction first uses it.
+     */
+    default void lastBeforeCommit(Runnable step) {
+        beforeCommit(step);
+    }
+
+    /**
+     * Registers a listener that learns that a commit was attempted. Unlike a step of {@link #beforeCommit}, it also runs
+     * after a failed callback, if the runtime continues then. It must not throw.
+     */
+    default void onCommitAttempt(Runnable listener) {
+        beforeCommit(listener);
+    }
 
     /**
      * Attaches an object to the transaction.

@@ -29,6 +29,15 @@ public final class Helidon {
 
     private Helidon() {}
 
+    private static boolean isPresent() {
+        return ServerLookup.hasClass("io.helidon.microprofile.server.ServerCdiExtension");
+    }
+
+    /** Returns whether the runtime is Helidon MP, and the application has Hibernate and Jakarta Transactions. */
+    public static boolean hasHibernate() {
+        return isPresent() && ServerLookup.hasClass("org.hibernate.Session") && ServerLookup.hasClass("jakarta.transaction.TransactionScoped");
+    }
+
     /**
      * Registers a {@code HelidonShutdownHandler} that runs after SIGTERM and before CDI stops. It does nothing on other
      * runtimes.
@@ -36,7 +45,7 @@ public final class Helidon {
      * @return a task that removes the handler again
      */
     public static Runnable beforeServerStops(Runnable wait) {
-        if (!ServerLookup.hasClass("io.helidon.microprofile.server.ServerCdiExtension")) {
+        if (!isPresent()) {
             return () -> {};
         }
         try {

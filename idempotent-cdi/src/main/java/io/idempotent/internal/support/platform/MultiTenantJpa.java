@@ -49,7 +49,7 @@ public final class MultiTenantJpa {
         new Product("Hibernate", consequence)
                 .expect(application, "org.hibernate.Session", List.of(RESOLVER, CONNECTIONS, TENANT_ID));
         new Product("Quarkus", consequence)
-                .expect(application, "io.quarkus.hibernate.orm.PersistenceUnit", List.of(QUARKUS_RESOLVER));
+                .expect(application, Quarkus.HIBERNATE_EXTENSION, List.of(QUARKUS_RESOLVER));
     }
 
     /**

@@ -62,7 +62,7 @@ public final class PersistenceUnits {
                 .sorted()
                 .toList();
         boolean usesDefault = !settings.contains("quarkus.hibernate-orm.datasource")
-                && ServerLookup.hasClass("io.quarkus.hibernate.orm.PersistenceUnit");
+                && Quarkus.hasHibernate();
         return Stream.concat(
                 usesDefault ? Stream.of("default") : Stream.empty(),
                 settings.stream()

@@ -24,6 +24,7 @@ public final class PlatformCheck {
         ReactiveTransactions.checkNames();
         modules.forEach(Weaving::checkNames);
         modules.forEach(MultiTenantJpa::checkNames);
+        modules.forEach(HibernateSessions::checkNames);
     }
 
     private static void warnInNativeImage() {

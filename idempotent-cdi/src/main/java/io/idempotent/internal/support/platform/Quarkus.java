@@ -35,7 +35,15 @@ public final class Quarkus {
     private static final String SCHEDULER = "io.quarkus.scheduler.Scheduler";
     private static final String DEFAULT_BEAN = "io.quarkus.arc.DefaultBean";
 
+    /** This class exists if the application has the Quarkus extension for Hibernate. */
+    static final String HIBERNATE_EXTENSION = "io.quarkus.hibernate.orm.PersistenceUnit";
+
     private Quarkus() {}
+
+    /** Returns whether the application has the Quarkus extension for Hibernate. */
+    public static boolean hasHibernate() {
+        return ServerLookup.hasClass(HIBERNATE_EXTENSION);
+    }
 
     /**
      * Returns whether the class has ArC's {@code @DefaultBean}, which means that any other bean of the same type

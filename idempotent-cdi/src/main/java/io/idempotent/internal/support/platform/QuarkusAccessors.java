@@ -16,8 +16,6 @@ import io.idempotent.internal.support.settings.ServerLookup;
  * <p>Products: Quarkus 3.33. Tests: {@code DuplicateMomentsIT}.
  */
 public final class QuarkusAccessors {
-    private static final String HIBERNATE_EXTENSION = "io.quarkus.hibernate.orm.PersistenceUnit";
-
     private QuarkusAccessors() {}
 
     /**
@@ -32,6 +30,6 @@ public final class QuarkusAccessors {
         return wasPublic
                 && accessor.getParameterCount() == 1
                 && !accessor.getParameters()[0].isNamePresent()
-                && ServerLookup.hasClass(HIBERNATE_EXTENSION);
+                && Quarkus.hasHibernate();
     }
 }

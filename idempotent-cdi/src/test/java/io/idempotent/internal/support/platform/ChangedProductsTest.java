@@ -49,6 +49,8 @@ class ChangedProductsTest {
                 public String getMethodDescription() { return null; } \
                 public Object getNextFireTime() { return java.time.Instant.now().plusSeconds(5400); } }
             org.hibernate: class Session {}
+            org.hibernate.internal: class SessionFactoryRegistry { Object sessionFactoryMap = java.util.Map.of(); \
+                public static final Object INSTANCE = new SessionFactoryRegistry(); }
             org.hibernate.proxy: class HibernateProxy {}
             org.hibernate.annotations: class TenantId {}
             org.hibernate.context.spi: class CurrentTenantIdentifierResolver {}
@@ -88,6 +90,7 @@ class ChangedProductsTest {
     /** A use of the library, with its result beside intact products. A timer's result is the hours until its next tick. */
     enum Use implements Callable<Object> {
         STARTUP(""),
+        HIBERNATE_REGISTRY("Optional[{}]"),
         REACTIVE_TRANSACTION("true"),
         TRANSACTION_TIMEOUT("Optional[PT1M]"),
         QUARKUS_TRIGGER("Optional[1]"),
@@ -109,6 +112,7 @@ class ChangedProductsTest {
                     PlatformCheck.run(List.of(Use.class.getClassLoader()));
                     yield "";
                 }
+                case HIBERNATE_REGISTRY -> HibernateFactories.readRegistry(Use.class.getClassLoader()).toString();
                 case REACTIVE_TRANSACTION -> String.valueOf(ReactiveTransactions.isOpen());
                 case TRANSACTION_TIMEOUT -> TransactionTimeout.current().toString();
                 case QUARKUS_TRIGGER -> nextTick("io.quarkus.scheduler.ScheduledExecution");
@@ -151,6 +155,11 @@ class ChangedProductsTest {
     @CsvSource({
         "STARTUP, BlockingOperationControl",
         "STARTUP, HibernateProxy",
+        "STARTUP, TransactionImple",
+        "STARTUP, getSynchronizations",
+        "STARTUP, RegisteredSynchronization",
+        "HIBERNATE_REGISTRY, SessionFactoryRegistry",
+        "HIBERNATE_REGISTRY, sessionFactoryMap",
         "STARTUP, TenantId",
         "STARTUP, CurrentTenantIdentifierResolver",
         "STARTUP, MultiTenantConnectionProvider",

@@ -66,6 +66,11 @@ public final class Runtimes {
         return IS_OF_PLATFORM.computeIfAbsent(type, any -> isOfPlatform(any.getName()));
     }
 
+    /** Returns whether a class belongs to EclipseLink, which writes its changes twice if a query runs during the commit. */
+    public static boolean isOfEclipseLink(Class<?> type) {
+        return type.getName().startsWith("org.eclipse.persistence.");
+    }
+
     /** Returns whether a CDI interceptor belongs to the runtime, its transaction manager or a common library. */
     public static boolean isPlatformInterceptor(Class<?> type) {
         return isOfPlatform(type)

@@ -33,12 +33,12 @@ public final class FieldSnapshot {
     private static final Map<Class<?>, List<Field>> FIELDS = new ConcurrentHashMap<>();
 
     private final IdentityHashMap<Object, List<@Nullable Object>> states = new IdentityHashMap<>();
+    private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /** An object that is still to be read, and whether an object of the application holds it. */
     private record Part(Object value, boolean isHeldByApplication) {}
 
     public FieldSnapshot(Object root) {
-        Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<Part> open = new ArrayDeque<>(List.of(new Part(root, true)));
         while (!open.isEmpty()) {
             Part part = open.remove();
@@ -61,6 +61,23 @@ public final class FieldSnapshot {
     public boolean hasChanged() {
         return states.entrySet().stream()
                 .anyMatch(earlier -> !areSame(earlier.getValue(), readState(earlier.getKey())));
+    }
+
+    /**
+     * Returns the classes of the entities and embeddables below the root, if the result contains an object of EclipseLink.
+     * Unlike {@link EntityGraph}, the snapshot has also met those in a lazy relation.
+     */
+    public Stream<Class<?>> findClassesManagedByEclipseLink() {
+        List<Class<?>> classes = seen.stream().<Class<?>>map(Object::getClass).distinct().toList();
+        if (classes.stream().noneMatch(Runtimes::isOfEclipseLink)) {
+            return Stream.empty();
+        }
+        return classes.stream().filter(type -> EntityGraph.isJpaEntity(type) || isEmbeddable(type));
+    }
+
+    private static boolean isEmbeddable(Class<?> type) {
+        return Stream.of(type.getAnnotations())
+                .anyMatch(mark -> mark.annotationType().getName().equals("jakarta.persistence.Embeddable"));
     }
 
     private static boolean areSame(List<@Nullable Object> earlier, List<@Nullable Object> now) {

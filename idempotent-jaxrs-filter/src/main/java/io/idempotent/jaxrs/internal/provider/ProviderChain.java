@@ -170,6 +170,11 @@ public final class ProviderChain {
                 .toList();
     }
 
+    /** Returns whether a getter or serializer of the class reads state. */
+    public boolean readsState(Class<?> entityClass) {
+        return codeOf(entityClass).stream().anyMatch(code -> code.has(Trait.READS_STATE));
+    }
+
     private List<ClassifiedProvider> codeOf(Class<?> entityClass) {
         return byEntity.computeIfAbsent(entityClass, this::classifyEntity);
     }

@@ -33,6 +33,7 @@ record RequestFormat(FirstRequest first, ResultRenderer format, ResponsePath pat
 
     @Override
     public Optional<MutableResponse> findMutableResponse(Object result) {
+        first.forgetChangedDraft();
         if (!path.isRenderedAgain(result)) {
             return Optional.empty();
         }
@@ -50,7 +51,7 @@ record RequestFormat(FirstRequest first, ResultRenderer format, ResponsePath pat
         @Override
         public Supplier<Change> watchForChange() {
             FieldSnapshot fields = new FieldSnapshot(Objects.requireNonNull(ResponsePath.entity(result)));
-            return () -> fields.hasChanged() ? first.compareWithDraft(result) : Change.NONE;
+            return () -> fields.hasChanged() ? first.compareWithDraft(result, fields) : Change.NONE;
         }
 
         @Override

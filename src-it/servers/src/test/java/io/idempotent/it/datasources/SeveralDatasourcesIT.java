@@ -161,9 +161,7 @@ class SeveralDatasourcesIT {
             }
             List<ProcessHandle> processes = first.processes();
             processes.forEach(ProcessHandle::destroyForcibly);
-            assertThat(Eventually.becomesTrue(LIMIT, () -> !first.isAlive()))
-                    .as("the node dies")
-                    .isTrue();
+            first.awaitEnd();
         }
         try (ServerProcess second = servers.apply("second")) {
             Http http = start(second, application);

@@ -139,7 +139,30 @@ final class GuaranteeWar {
     /** Adds the application of {@link DuplicateMoments}, without its resolver and its datasource bean. */
     GuaranteeWar withTasks() {
         text(CLASSES + "META-INF/persistence.xml", UNIT.formatted(datasource, dialect));
-        return withScenarios("tasks/(?!ejb/(Logins|PoolBean)).*|Scenarios.class");
+        return withScenarios("tasks/(?!ends/|ejb/(Logins|PoolBean)).*|Scenarios.class");
+    }
+
+    /** Adds the application of {@link TransactionEndsIT}. */
+    GuaranteeWar withCarts() {
+        text(CLASSES + "META-INF/persistence.xml", UNIT.formatted(datasource, dialect));
+        return withScenarios("tasks/ends/.*|(Database|Scenarios).class");
+    }
+
+    /** Packs Hibernate, and makes it the provider of the persistence unit, which must have been added before. */
+    GuaranteeWar withHibernate() {
+        String provider = "<provider>org.hibernate.jpa.HibernatePersistenceProvider</provider>";
+        // Payara's class loader fails with a ClassCircularityError if Hibernate 6.6 enhances classes at run time.
+        String properties = """
+                <property name="hibernate.transaction.jta.platform" value="SunOne"/>
+                <property name="hibernate.enhancer.enableDirtyTracking" value="false"/>
+                <property name="hibernate.enhancer.enableLazyInitialization" value="false"/>
+                """;
+        String unit = UNIT.formatted(datasource, dialect)
+                .replace("<jta-data-source>", provider + "<jta-data-source>")
+                .replace("<properties>", "<properties>" + properties);
+        text(CLASSES + "META-INF/persistence.xml", unit);
+        Libraries.of(BuildOutputs.files("hibernate/target/libraries")).addTo(war);
+        return this;
     }
 
     /** Adds the classes whose paths below the package of the scenarios match. */

@@ -20,7 +20,7 @@ import org.jboss.shrinkwrap.api.spec.JavaArchive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Adds JPA and the application of {@link DuplicateMoments} to the Helidon program, as the manual says. */
+/** Adds JPA and the applications of {@link DuplicateMoments} and {@link TransactionEndsIT} to the Helidon program, as the manual says. */
 final class HelidonTasks {
     private static final String JPA_LIBRARIES = "helidon/target/jpa-libraries";
 
@@ -39,11 +39,13 @@ final class HelidonTasks {
                     <jta-data-source>enlisted</jta-data-source>
                     <class>io.idempotent.it.scenarios.tasks.Task</class>
                     <class>io.idempotent.it.scenarios.tasks.Note</class>
+                    <class>io.idempotent.it.scenarios.tasks.ends.Cart</class>
+                    <class>io.idempotent.it.scenarios.tasks.ends.CartItem</class>
                   </persistence-unit>
                 </persistence>""";
         JavaArchive scenarios = TestArchives.read(BuildOutputs.program("scenarios/target/classes"));
         JavaArchive jar = ShrinkWrap.create(JavaArchive.class)
-                .merge(scenarios, Filters.include(".*/tasks/[^/]*class|.*/beans.xml"))
+                .merge(scenarios, Filters.include(".*/tasks/(ends/)?[^/]*class|.*/beans.xml"))
                 .merge(TestArchives.read(compileSnippet()))
                 .addAsManifestResource(new StringAsset(unit), "persistence.xml");
         return TestArchives.write(jar, BuildOutputs.newDirectory("wars").resolve("tasks.jar"));

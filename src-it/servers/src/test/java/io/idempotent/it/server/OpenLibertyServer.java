@@ -49,7 +49,7 @@ public final class OpenLibertyServer extends DroppingServer {
     @Override
     ProcessBuilder program(List<Deployment> deployments) throws IOException {
         Files.createDirectories(drop());
-        Files.writeString(server().resolve("server.xml"), SERVER_XML.formatted(port(), libraries(), elements));
+        Files.writeString(server().resolve("server.xml"), SERVER_XML.formatted(port(), libraries(), definePools() + elements));
         dropAll(deployments);
         ProcessBuilder program =
                 new ProcessBuilder(BuildOutputs.file("wlp/bin/server").toString(), "run", "matrix");
@@ -68,6 +68,20 @@ public final class OpenLibertyServer extends DroppingServer {
     @Override
     Path drop() {
         return server().resolve("dropins");
+    }
+
+    private String definePools() {
+        return ownPools().stream().map(this::define).collect(Collectors.joining());
+    }
+
+    private String define(Pool pool) {
+        String type = pool.isXa() ? "javax.sql.XADataSource" : "javax.sql.DataSource";
+        return """
+                <dataSource jndiName="%s" type="%s" isolationLevel="TRANSACTION_READ_COMMITTED">
+                  <jdbcDriver libraryRef="global" %2$s="%s"/>
+                  <properties URL="%s"/>
+                </dataSource>
+                """.formatted(jndiName(pool), type, pool.dataSource().getName(), pool.urlInXml());
     }
 
     private String libraries() {

@@ -14,8 +14,16 @@ import io.idempotent.testing.Jdk;
 
 /** Payara Micro with its applications in the autodeploy directory, so that they can be undeployed. */
 public final class PayaraAutodeployServer extends DroppingServer {
+    private final Path jar;
+
+    /** Creates a server of Payara Micro 6. */
     public PayaraAutodeployServer(String name) {
-        super(name, BuildOutputs.version("payara-micro"), Jdk.from(17));
+        this(name, "payara-micro", Jdk.from(17));
+    }
+
+    public PayaraAutodeployServer(String name, String part, Optional<Jdk> jdk) {
+        super(name, BuildOutputs.version(part), jdk);
+        this.jar = BuildOutputs.directory(part + ".jar");
     }
 
     @Override
@@ -25,15 +33,15 @@ public final class PayaraAutodeployServer extends DroppingServer {
 
     @Override
     Optional<ClassArchive> classArchive() {
-        return Optional.of(ClassArchive.of("payara-micro", jdk().home()));
+        return PayaraMicroServer.findClassArchive(jar, jdk());
     }
 
     @Override
     ProcessBuilder program(List<Deployment> deployments) throws IOException {
         Files.createDirectories(drop());
         dropAll(deployments);
-        return new ProcessBuilder(
-                PayaraMicro.command(jdk(), BuildOutputs.file("payara-micro.jar"), directory(), port(), List.of()));
+        List<String> switches = PayaraMicroServer.preparePools(this, List.of());
+        return new ProcessBuilder(PayaraMicro.command(jdk(), jar, directory(), port(), switches));
     }
 
     @Override

@@ -33,25 +33,35 @@ public final class PayaraMicroServer extends ServerProcess {
 
     @Override
     Optional<ClassArchive> classArchive() {
+        return findClassArchive(jar, jdk());
+    }
+
+    static Optional<ClassArchive> findClassArchive(Path jar, Jdk jdk) {
         return jar.endsWith("payara-micro.jar")
-                ? Optional.of(ClassArchive.of("payara-micro", jdk().home()))
+                ? Optional.of(ClassArchive.of("payara-micro", jdk.home()))
                 : Optional.empty();
     }
 
     @Override
     ProcessBuilder program(List<Deployment> deployments) throws IOException {
-        List<String> switches = new ArrayList<>();
-        drivers().forEach(driver -> switches.addAll(List.of("--addlibs", driver.toString())));
-        Path commands = Files.write(
-                directory().resolve("postboot.txt"),
-                Stream.concat(ownPools().stream().map(this::definition), setup.stream())
-                        .toList());
-        switches.addAll(List.of("--postbootcommandfile", commands.toString()));
+        List<String> switches = new ArrayList<>(preparePools(this, setup));
         deployments.forEach(one -> switches.addAll(List.of("--deploy", one.war().toString())));
         return new ProcessBuilder(PayaraMicro.command(jdk(), jar, directory(), port(), switches));
     }
 
-    private String definition(Pool pool) {
+    /** Returns the switches that install a server's drivers, define its pools, and then run further commands. */
+    static List<String> preparePools(ServerProcess server, List<String> setup) throws IOException {
+        List<String> switches = new ArrayList<>();
+        server.drivers().forEach(driver -> switches.addAll(List.of("--addlibs", driver.toString())));
+        Stream<String> pools = server.ownPools().stream().map(pool -> definition(pool, server.jndiName(pool)));
+        Path commands = Files.write(
+                server.directory().resolve("postboot.txt"),
+                Stream.concat(pools, setup.stream()).toList());
+        switches.addAll(List.of("--postbootcommandfile", commands.toString()));
+        return switches;
+    }
+
+    private static String definition(Pool pool, String jndiName) {
         return """
                 create-jdbc-connection-pool --datasourceclassname %2$s --restype javax.sql.%3$s --steadypoolsize 0 \
                 --property user=%4$s:password=test:url=%5$s %1$s
@@ -61,6 +71,6 @@ public final class PayaraMicroServer extends ServerProcess {
                         pool.isXa() ? "XADataSource" : "DataSource",
                         pool.user(),
                         pool.url().replace(":", "\\:").replace("=", "\\="),
-                        jndiName(pool));
+                        jndiName);
     }
 }

@@ -30,6 +30,7 @@ import io.idempotent.testing.Loopback;
 /** A server that is a process of its own on loopback, with files of its own, which are emptied first. */
 public abstract class ServerProcess implements ServerUnderTest {
     private static final Duration START_LIMIT = Duration.ofMinutes(6);
+    private static final Duration END_LIMIT = Duration.ofMinutes(3);
     private static final Duration LOOK_LIMIT = Duration.ofSeconds(5);
     private static final Pattern CAUSE = Pattern.compile(
             "IDEMPOTENT-2(02|60|61)|Address already in use|OutOfMemoryError|Exception while loading the app :(?! CDI deployment failure)"
@@ -45,6 +46,9 @@ public abstract class ServerProcess implements ServerUnderTest {
     private final List<Pool> pools = new ArrayList<>();
     private Optional<ChildProcess> process = Optional.empty();
     private Optional<ClassArchive.Recording> recording = Optional.empty();
+
+    /** A start script can end at SIGTERM while its JVM is still shutting down. */
+    private volatile List<ProcessHandle> terminated = List.of();
 
     ServerProcess(String name, String version, Optional<Jdk> jdk) {
         this.name = name;
@@ -89,7 +93,15 @@ public abstract class ServerProcess implements ServerUnderTest {
 
     /** Sends SIGTERM, and does not wait. */
     public final void terminate() {
-        processes().forEach(ProcessHandle::destroy);
+        terminated = processes();
+        terminated.forEach(ProcessHandle::destroy);
+    }
+
+    /** Waits until the server's process has ended, and fails the test if it does not. */
+    public final void awaitEnd() {
+        if (!Eventually.becomesTrue(END_LIMIT, () -> !isAlive() && terminated.stream().noneMatch(ProcessHandle::isAlive))) {
+            throw new AssertionError(name + " is still running after " + END_LIMIT + ". Its last lines:\n" + lastLines());
+        }
     }
 
     /** Installs a pool's driver at the start, and defines the pool if it is the server's. Returns its JNDI name. */

@@ -51,6 +51,8 @@ class ClosedJpaIT {
             assertThat(withJpa).allSatisfy(name -> assertThat(first).contains(name + " is held", name + " threw"));
             assertThat(UNAFFECTED).allSatisfy(name -> assertThat(first).contains(name + " returned"));
             assertThat(first).contains("The shutdown has closed JPA").doesNotContain("StackOverflowError");
+            assertThat(first.contains("IDEMPOTENT-840")).as("the warning of unguarded transactions").isEqualTo(module.endsWith("audited"));
+            assertThat(first).doesNotContain("IDEMPOTENT-451");
             assertThat(readBookings(statement)).containsExactlyInAnyOrderElementsOf(UNAFFECTED);
 
             String second = runNode(module, withJpa, false);
@@ -71,9 +73,7 @@ class ClosedJpaIT {
                 String.valueOf(isHeld));
         try (ServerProcess node = new QuarkusServer(name, Jdk.from(17), module)) {
             node.start(settings, List.of());
-            assertThat(Eventually.becomesTrue(Duration.ofMinutes(3), () -> !node.isAlive()))
-                    .as("the node ends")
-                    .isTrue();
+            node.awaitEnd();
             return node.log();
         }
     }

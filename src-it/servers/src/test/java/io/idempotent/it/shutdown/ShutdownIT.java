@@ -108,9 +108,7 @@ class ShutdownIT {
             terminated.awaitShutdown();
             duringWait.accept(first);
             terminated.release();
-            assertThat(Eventually.becomesTrue(Duration.ofMinutes(3), () -> !first.isAlive()))
-                    .as("the node ends")
-                    .isTrue();
+            first.awaitEnd();
             assertThat(first.log()).doesNotContainPattern("IDEMPOTENT-(364|366|542)");
         }
         try (ServerProcess second = servers.apply("second")) {

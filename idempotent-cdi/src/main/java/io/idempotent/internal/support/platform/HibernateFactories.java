@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.support.platform;
+
+import java.lang.reflect.Field;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Finds the application's Hibernate factories. Hibernate skips the flush of a closed factory without an error, and the
+ * transaction still commits.
+ *
+ * <p>On Quarkus the factories are beans. Elsewhere no standard API lists them, so this class reads a private field of
+ * Hibernate's registry. An {@code Integrator} would be told of each factory. But it could not be loaded from the lib
+ * directory of an EAR whose WAR has Hibernate, and that deployment would fail.
+ *
+ * <p>Products: Hibernate 6.6 and 7.2, Quarkus 3.33. Tests: {@code TransactionEndsIT}, {@code ClosedJpaIT}.
+ */
+public final class HibernateFactories {
+    private static final String MARKER = "org.hibernate.Session";
+    private static final String REGISTRY = "org.hibernate.internal.SessionFactoryRegistry";
+    private static final Product HIBERNATE = new Product(
+            "Hibernate",
+            "a call that outlasts a shutdown or an undeployment can count as done without its writes, unless it calls flush()");
+
+    private final List<ClassLoader> modules;
+    private final Supplier<List<?>> candidates;
+
+    private HibernateFactories(List<ClassLoader> modules, Supplier<List<?>> candidates) {
+        this.modules = modules;
+        this.candidates = candidates;
+    }
+
+    /**
+     * Returns empty if no module can use Hibernate. If Hibernate's registry cannot be read, this method also warns.
+     *
+     * @param beans returns the existing instances of the beans of a type
+     */
+    public static Optional<HibernateFactories> of(List<ClassLoader> modules, Function<Class<?>, List<?>> beans) {
+        if (Quarkus.hasHibernate()) {
+            return Product.load("jakarta.persistence.EntityManagerFactory", modules.get(0))
+                    .map(type -> new HibernateFactories(modules, () -> beans.apply(type)));
+        }
+        List<Map<?, ?>> registries = modules.stream()
+                .flatMap(module -> Product.load(MARKER, module).stream())
+                .distinct()
+                .flatMap(marker -> readRegistry(marker.getClassLoader()).stream())
+                .toList();
+        if (registries.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new HibernateFactories(
+                modules,
+                () -> registries.stream().flatMap(byId -> byId.values().stream()).toList()));
+    }
+
+    static Optional<Map<?, ?>> readRegistry(ClassLoader hibernate) {
+        try {
+            Class<?> registry = Class.forName(REGISTRY, true, hibernate);
+            Field factories = registry.getDeclaredField("sessionFactoryMap");
+            factories.setAccessible(true);
+            return Optional.of((Map<?, ?>) factories.get(registry.getField("INSTANCE").get(null)));
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError otherVersion) {
+            HIBERNATE.warnOfMissing(REGISTRY + "#sessionFactoryMap");
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the application's factories that are open now. */
+    public List<?> findOpen() {
+        return candidates.get().stream()
+                .filter(this::mayBelongToApplication)
+                .filter(HibernateFactories::isOpen)
+                .toList();
+    }
+
+    /** Returns whether an {@code EntityManagerFactory} is open. A factory that fails to answer counts as closed. */
+    public static boolean isOpen(Object factory) {
+        try {
+            return (Boolean) call(factory, "isOpen");
+        } catch (ReflectiveOperationException failure) {
+            return false;
+        }
+    }
+
+    /**
+     * Returns false if the application can load none of the factory's entity classes. All applications on a WildFly share
+     * one registry, and another application may close its factory while this one waits for its calls.
+     */
+    private boolean mayBelongToApplication(Object factory) {
+        try {
+            for (Object entity : (Set<?>) call(call(factory, "getMetamodel"), "getEntities")) {
+                if (isVisible((Class<?>) call(entity, "getJavaType"))) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError unknown) {
+            return true;
+        }
+    }
+
+    private boolean isVisible(Class<?> type) {
+        return modules.stream().anyMatch(module -> Product.load(type.getName(), module).equals(Optional.of(type)));
+    }
+
+    private static Object call(Object target, String method) throws ReflectiveOperationException {
+        return target.getClass().getMethod(method).invoke(target);
+    }
+}

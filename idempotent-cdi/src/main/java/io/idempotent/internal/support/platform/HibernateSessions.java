@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.support.platform;
+
+import java.lang.reflect.Field;
+import java.util.List;
+
+/**
+ * Finds out whether a Hibernate session has joined the calling thread's transaction. A session registers a callback
+ * when it joins, but Jakarta Transactions has no method that lists the callbacks. So this class can rule a session out
+ * only on Quarkus, and in a transaction without XA on Payara and GlassFish.
+ *
+ * <p>Products: Hibernate 6.6 and 7.2, Narayana 7.3, Payara 6.2025 and 7.2026. Tests: {@code TransactionEndsIT},
+ * {@code ClosedJpaIT}.
+ */
+public final class HibernateSessions {
+    private static final String NARAYANA = "com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionImple";
+    private static final String PAYARA = "com.sun.enterprise.transaction.JavaEETransactionImpl";
+    private static final String CALLBACK =
+            "org.hibernate.resource.transaction.backend.jta.internal.synchronization.RegisteredSynchronization";
+    private static final String CONSEQUENCE = "a call that outlasts a shutdown rolls back even if it uses only JDBC";
+
+    private HibernateSessions() {}
+
+    static void checkNames(ClassLoader application) {
+        List<String> names = List.of(NARAYANA + "#getTransaction", NARAYANA + "#getSynchronizations", CALLBACK);
+        new Product("Quarkus", CONSEQUENCE).expect(application, Quarkus.HIBERNATE_EXTENSION, names);
+    }
+
+    /**
+     * Returns false only if it is certain that no session has joined.
+     *
+     * @param transactionKey the object by which the transaction registry identifies the transaction
+     */
+    public static boolean mayHaveJoined(Object transactionKey) {
+        if (transactionKey.getClass().getName().equals(PAYARA)) {
+            return mayHaveJoinedOnPayara(transactionKey);
+        }
+        return !Quarkus.hasHibernate() || mayHaveJoinedOnQuarkus();
+    }
+
+    private static boolean mayHaveJoinedOnQuarkus() {
+        try {
+            Class<?> type = Class.forName(NARAYANA);
+            Object transaction = type.getMethod("getTransaction").invoke(null);
+            // Narayana exposes only a description of each callback, which contains the callback's class name.
+            String callbacks = type.getMethod("getSynchronizations").invoke(transaction).toString();
+            return callbacks.contains(Class.forName(CALLBACK).getName());
+        } catch (ReflectiveOperationException warnedAtStartup) {
+            return true;
+        }
+    }
+
+    /** A transaction with XA has handed its callbacks to another transaction manager. */
+    private static boolean mayHaveJoinedOnPayara(Object transaction) {
+        try {
+            boolean isLocal = (Boolean) transaction.getClass().getMethod("isLocalTx").invoke(transaction);
+            return !isLocal || listsSession(transaction, "syncs") || listsSession(transaction, "interposedSyncs");
+        } catch (ReflectiveOperationException | RuntimeException otherVersion) {
+            new Product("Payara", CONSEQUENCE).warnOfMissing("readable callbacks in " + PAYARA);
+            return true;
+        }
+    }
+
+    private static boolean listsSession(Object transaction, String fieldName) throws ReflectiveOperationException {
+        Field field = transaction.getClass().getDeclaredField(fieldName);
+        field.setAccessible(true);
+        List<?> callbacks = (List<?>) field.get(transaction);
+        return callbacks.stream().anyMatch(callback -> callback.getClass().getName().startsWith("org.hibernate."));
+    }
+}
