@@ -48,7 +48,11 @@ class GoldenChecksumsTest {
             entry("9ed35838", "2b5b2bc27dda20b1d86ddeaee4b423cbf4e153820d8924b470ae8921be248aad"),
             entry("9ed35838-level-1.3", "6a73e7425481023a53b9ca7ec406b06be3276fe353b196bbb1c2ac13aff35fe4"),
             entry("9ed35838-encrypted", "c22e7b67802e463f2024cf47dda108a3a5afaad0557f0c0ff621d0394f77c872"),
-            entry("9ed35838-drafts", "2cf858249342639f76745ef58b7103f11e9d1f54763bebc9c98b548ea2427922"));
+            entry("9ed35838-drafts", "2cf858249342639f76745ef58b7103f11e9d1f54763bebc9c98b548ea2427922"),
+            entry("7fd1cb28", "094d8ee4d313b8516aec344afe67b7c6b02cd44b0f321e5a5724a49b851e3bbd"),
+            entry("7fd1cb28-level-1.3", "290e11824ed85eb8d502801eec16921cc765c89c60a9e418bf8bd6eb7bf298d1"),
+            entry("7fd1cb28-encrypted", "1a16698d12ce64c548179fb224762e60864925e8c083673009934cd93f2e724c"),
+            entry("7fd1cb28-drafts", "8ed43f58451d31555cd0cb49d7fadf158df590b48c290aa5cde61b122817118c"));
 
     @Test
     void noFile_isChangedOrRemoved() throws Exception {
