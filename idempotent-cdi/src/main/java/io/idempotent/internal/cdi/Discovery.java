@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
-import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
-import io.idempotent.internal.support.platform.Helidon;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +13,7 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.context.NormalScope;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Stereotype;
+import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
 import jakarta.enterprise.inject.spi.AfterTypeDiscovery;
 import jakarta.enterprise.inject.spi.Bean;
@@ -38,6 +37,7 @@ import io.idempotent.internal.cdi.check.Components;
 import io.idempotent.internal.cdi.check.EnabledInterceptor;
 import io.idempotent.internal.cdi.check.InterceptionCheck;
 import io.idempotent.internal.cdi.runtime.StartupErrors;
+import io.idempotent.internal.support.platform.Helidon;
 import io.idempotent.internal.tx.ContainerTransactions;
 import org.jspecify.annotations.Nullable;
 

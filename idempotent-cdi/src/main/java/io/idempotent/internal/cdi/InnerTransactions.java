@@ -2,21 +2,14 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
-import io.idempotent.internal.support.settings.Message;
-import io.idempotent.internal.support.settings.Problem;
-import io.idempotent.internal.support.settings.Warnings;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
-import jakarta.enterprise.event.Startup;
-import io.idempotent.internal.cdi.runtime.LazyLibrary;
-import io.idempotent.internal.support.platform.Helidon;
 import java.util.Set;
 
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Destroyed;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.build.compatible.spi.BuildCompatibleExtension;
 import jakarta.enterprise.inject.build.compatible.spi.ObserverInfo;
 import jakarta.enterprise.inject.build.compatible.spi.Parameters;
@@ -25,14 +18,19 @@ import jakarta.enterprise.inject.build.compatible.spi.SkipIfPortableExtensionPre
 import jakarta.enterprise.inject.build.compatible.spi.Synthesis;
 import jakarta.enterprise.inject.build.compatible.spi.SyntheticComponents;
 import jakarta.enterprise.inject.build.compatible.spi.SyntheticObserver;
-import jakarta.enterprise.inject.spi.CDI;
+import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.EventContext;
 import jakarta.enterprise.lang.model.AnnotationInfo;
 
 import io.idempotent.internal.cdi.runtime.ClosedJpaGuard;
+import io.idempotent.internal.cdi.runtime.LazyLibrary;
 import io.idempotent.internal.cdi.runtime.Library;
 import io.idempotent.internal.support.platform.Quarkus;
+import io.idempotent.internal.support.settings.Message;
+import io.idempotent.internal.support.settings.Problem;
+import io.idempotent.internal.support.settings.Warnings;
 import io.idempotent.internal.tx.ServerTransactions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports new transactions to the {@link ClosedJpaGuard} on Quarkus and Helidon. The guard would otherwise miss a
@@ -84,10 +82,10 @@ public class InnerTransactions implements BuildCompatibleExtension {
 
     /** Adds the same observer on Helidon, where {@link Discovery} runs in place of this extension. */
     static void addObserverOnHelidon(AfterBeanDiscovery beans) {
-            beans.addObserverMethod()
-                    .observedType(Object.class)
-                    .qualifiers(Initialized.Literal.of(ServerTransactions.loadScope()))
-                    .notifyWith(event -> Observer.guardIfCallsRun());
+        beans.addObserverMethod()
+                .observedType(Object.class)
+                .qualifiers(Initialized.Literal.of(ServerTransactions.loadScope()))
+                .notifyWith(event -> Observer.guardIfCallsRun());
     }
 
     /** The runtime notifies this observer on the thread that has begun a transaction. */

@@ -176,10 +176,12 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
     @Override
     public void onCommitAttempt(Runnable listener) {
         // The listener need not learn of the transaction's end, so it needs no second callback for that.
-        register(registry instanceof NotifyingRegistry notifying ? notifying.registry() : registry, listener, end -> {});
+        register(
+                registry instanceof NotifyingRegistry notifying ? notifying.registry() : registry, listener, end -> {});
     }
 
-    private static void register(TransactionSynchronizationRegistry registry, Runnable beforeCommit, Consumer<End> atEnd) {
+    private static void register(
+            TransactionSynchronizationRegistry registry, Runnable beforeCommit, Consumer<End> atEnd) {
         registry.registerInterposedSynchronization(new Synchronization() {
             @Override
             public void beforeCompletion() {

@@ -5,6 +5,7 @@ package io.idempotent.jaxrs.replay;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.spi.CDI;
@@ -54,6 +55,31 @@ class ChangeDuringCommitTest {
         }
     }
 
+    /** Counts how often it is rendered between the flush and the end of the commit. */
+    public static class CountingArticle extends Article {
+        private transient int renderings;
+
+        public boolean isListed() {
+            renderings++;
+            return true;
+        }
+    }
+
+    private record CountedFlush(CountingArticle article) implements Synchronization {
+        private static final AtomicInteger RENDERINGS = new AtomicInteger();
+
+        @Override
+        public void beforeCompletion() {
+            article.version = 1;
+            article.renderings = 0;
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            RENDERINGS.set(article.renderings);
+        }
+    }
+
     @Path("articles")
     @Produces("application/json")
     @ApplicationScoped
@@ -67,6 +93,15 @@ class ChangeDuringCommitTest {
             Article article = new Article();
             new TransactionSynchronizationRegistryImple().registerInterposedSynchronization(new Flush(article));
             article.version = change.equals("early") ? 1 : 0;
+            return article;
+        }
+
+        @POST
+        @Path("counting")
+        @Idempotent(type = KeyType.HEADER)
+        public CountingArticle saveCounting() {
+            CountingArticle article = new CountingArticle();
+            new TransactionSynchronizationRegistryImple().registerInterposedSynchronization(new CountedFlush(article));
             return article;
         }
 
@@ -149,6 +184,14 @@ class ChangeDuringCommitTest {
 
             assertThat(save(node, "querying-0").join()).contains("\"version\":1");
             assertThat(node.log()).contains(WARNING);
+        }
+    }
+
+    @Test
+    void changedResult_isRenderedOnceDuringTheCommit() throws Exception {
+        try (RetryNode node = new RetryNode(DefaultsLevel.NEWEST, Articles.class, Disturbances.class)) {
+            assertThat(save(node, "counting").join()).contains("\"version\":1");
+            assertThat(CountedFlush.RENDERINGS).hasValue(1);
         }
     }
 

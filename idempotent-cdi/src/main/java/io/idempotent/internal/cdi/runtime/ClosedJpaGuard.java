@@ -2,23 +2,23 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi.runtime;
 
-import io.idempotent.internal.support.settings.Message;
-import io.idempotent.internal.support.settings.Problem;
-import io.idempotent.internal.support.settings.Warnings;
-import java.util.TreeSet;
-import io.idempotent.internal.support.platform.Quarkus;
-import io.idempotent.internal.support.platform.Helidon;
-import io.idempotent.internal.tx.JtaTransaction;
-import java.util.concurrent.CopyOnWriteArraySet;
-import java.util.Set;
-import io.idempotent.internal.support.platform.HibernateSessions;
-import io.idempotent.internal.support.platform.HibernateFactories;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Supplier;
 
 import io.idempotent.internal.cdi.lookup.CdiLookup;
 import io.idempotent.internal.protocol.state.Transaction;
+import io.idempotent.internal.support.platform.Helidon;
+import io.idempotent.internal.support.platform.HibernateFactories;
+import io.idempotent.internal.support.platform.HibernateSessions;
+import io.idempotent.internal.support.platform.Quarkus;
+import io.idempotent.internal.support.settings.Message;
+import io.idempotent.internal.support.settings.Problem;
+import io.idempotent.internal.support.settings.Warnings;
+import io.idempotent.internal.tx.JtaTransaction;
 import io.idempotent.internal.tx.ServerTransactions;
 
 /**

@@ -208,7 +208,8 @@ final class LibraryStarter {
         monitors.publish(monitors.instruments(reconciliation, waiting, renewals, drivers), background, resources);
         GracefulShutdown shutdown =
                 new GracefulShutdown(drivers.running(), settings.shutdownTimeout(), settings.shutdownAwaitsAllCalls());
-        jpaGuard.ifPresent(guard -> resources.add(0, () -> guard.warnOfUnguardedCalls(drivers.running().operations())));
+        jpaGuard.ifPresent(guard -> resources.add(
+                0, () -> guard.warnOfUnguardedCalls(drivers.running().operations())));
         resources.add(0, shutdown);
         return new Library(
                 drivers,

@@ -35,7 +35,9 @@ public final class Helidon {
 
     /** Returns whether the runtime is Helidon MP, and the application has Hibernate and Jakarta Transactions. */
     public static boolean hasHibernate() {
-        return isPresent() && ServerLookup.hasClass("org.hibernate.Session") && ServerLookup.hasClass("jakarta.transaction.TransactionScoped");
+        return isPresent()
+                && ServerLookup.hasClass("org.hibernate.Session")
+                && ServerLookup.hasClass("jakarta.transaction.TransactionScoped");
     }
 
     /**

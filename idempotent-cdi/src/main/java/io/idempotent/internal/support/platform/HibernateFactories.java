@@ -55,7 +55,9 @@ public final class HibernateFactories {
         }
         return Optional.of(new HibernateFactories(
                 modules,
-                () -> registries.stream().flatMap(byId -> byId.values().stream()).toList()));
+                () -> registries.stream()
+                        .flatMap(byId -> byId.values().stream())
+                        .toList()));
     }
 
     static Optional<Map<?, ?>> readRegistry(ClassLoader hibernate) {
@@ -63,7 +65,8 @@ public final class HibernateFactories {
             Class<?> registry = Class.forName(REGISTRY, true, hibernate);
             Field factories = registry.getDeclaredField("sessionFactoryMap");
             factories.setAccessible(true);
-            return Optional.of((Map<?, ?>) factories.get(registry.getField("INSTANCE").get(null)));
+            return Optional.of(
+                    (Map<?, ?>) factories.get(registry.getField("INSTANCE").get(null)));
         } catch (ReflectiveOperationException | RuntimeException | LinkageError otherVersion) {
             HIBERNATE.warnOfMissing(REGISTRY + "#sessionFactoryMap");
             return Optional.empty();
@@ -105,7 +108,8 @@ public final class HibernateFactories {
     }
 
     private boolean isVisible(Class<?> type) {
-        return modules.stream().anyMatch(module -> Product.load(type.getName(), module).equals(Optional.of(type)));
+        return modules.stream()
+                .anyMatch(module -> Product.load(type.getName(), module).equals(Optional.of(type)));
     }
 
     private static Object call(Object target, String method) throws ReflectiveOperationException {

@@ -44,7 +44,8 @@ public final class HibernateSessions {
             Class<?> type = Class.forName(NARAYANA);
             Object transaction = type.getMethod("getTransaction").invoke(null);
             // Narayana exposes only a description of each callback, which contains the callback's class name.
-            String callbacks = type.getMethod("getSynchronizations").invoke(transaction).toString();
+            String callbacks =
+                    type.getMethod("getSynchronizations").invoke(transaction).toString();
             return callbacks.contains(Class.forName(CALLBACK).getName());
         } catch (ReflectiveOperationException warnedAtStartup) {
             return true;
@@ -54,7 +55,8 @@ public final class HibernateSessions {
     /** A transaction with XA has handed its callbacks to another transaction manager. */
     private static boolean mayHaveJoinedOnPayara(Object transaction) {
         try {
-            boolean isLocal = (Boolean) transaction.getClass().getMethod("isLocalTx").invoke(transaction);
+            boolean isLocal =
+                    (Boolean) transaction.getClass().getMethod("isLocalTx").invoke(transaction);
             return !isLocal || listsSession(transaction, "syncs") || listsSession(transaction, "interposedSyncs");
         } catch (ReflectiveOperationException | RuntimeException otherVersion) {
             new Product("Payara", CONSEQUENCE).warnOfMissing("readable callbacks in " + PAYARA);
@@ -66,6 +68,7 @@ public final class HibernateSessions {
         Field field = transaction.getClass().getDeclaredField(fieldName);
         field.setAccessible(true);
         List<?> callbacks = (List<?>) field.get(transaction);
-        return callbacks.stream().anyMatch(callback -> callback.getClass().getName().startsWith("org.hibernate."));
+        return callbacks.stream()
+                .anyMatch(callback -> callback.getClass().getName().startsWith("org.hibernate."));
     }
 }

@@ -48,8 +48,7 @@ public final class MultiTenantJpa {
         String consequence = "tenants that share their keys may get no warning 262";
         new Product("Hibernate", consequence)
                 .expect(application, "org.hibernate.Session", List.of(RESOLVER, CONNECTIONS, TENANT_ID));
-        new Product("Quarkus", consequence)
-                .expect(application, Quarkus.HIBERNATE_EXTENSION, List.of(QUARKUS_RESOLVER));
+        new Product("Quarkus", consequence).expect(application, Quarkus.HIBERNATE_EXTENSION, List.of(QUARKUS_RESOLVER));
     }
 
     /**

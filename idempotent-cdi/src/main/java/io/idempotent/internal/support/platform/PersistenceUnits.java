@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-import io.idempotent.internal.support.settings.ServerLookup;
 import org.eclipse.microprofile.config.Config;
 
 /**
@@ -61,8 +60,7 @@ public final class PersistenceUnits {
                 .filter(QUARKUS_SETTING.asMatchPredicate())
                 .sorted()
                 .toList();
-        boolean usesDefault = !settings.contains("quarkus.hibernate-orm.datasource")
-                && Quarkus.hasHibernate();
+        boolean usesDefault = !settings.contains("quarkus.hibernate-orm.datasource") && Quarkus.hasHibernate();
         return Stream.concat(
                 usesDefault ? Stream.of("default") : Stream.empty(),
                 settings.stream()

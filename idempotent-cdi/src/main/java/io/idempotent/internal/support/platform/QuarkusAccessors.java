@@ -6,8 +6,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 
-import io.idempotent.internal.support.settings.ServerLookup;
-
 /**
  * Recognizes the public fields of entities for which Quarkus has generated accessors. Quarkus adds
  * {@code @XmlTransient} to such a field, so that JAXB uses the getter instead. It moves the application's own

@@ -112,7 +112,8 @@ class ChangedProductsTest {
                     PlatformCheck.run(List.of(Use.class.getClassLoader()));
                     yield "";
                 }
-                case HIBERNATE_REGISTRY -> HibernateFactories.readRegistry(Use.class.getClassLoader()).toString();
+                case HIBERNATE_REGISTRY ->
+                    HibernateFactories.readRegistry(Use.class.getClassLoader()).toString();
                 case REACTIVE_TRANSACTION -> String.valueOf(ReactiveTransactions.isOpen());
                 case TRANSACTION_TIMEOUT -> TransactionTimeout.current().toString();
                 case QUARKUS_TRIGGER -> nextTick("io.quarkus.scheduler.ScheduledExecution");

@@ -68,7 +68,8 @@ public final class FieldSnapshot {
      * Unlike {@link EntityGraph}, the snapshot has also met those in a lazy relation.
      */
     public Stream<Class<?>> findClassesManagedByEclipseLink() {
-        List<Class<?>> classes = seen.stream().<Class<?>>map(Object::getClass).distinct().toList();
+        List<Class<?>> classes =
+                seen.stream().<Class<?>>map(Object::getClass).distinct().toList();
         if (classes.stream().noneMatch(Runtimes::isOfEclipseLink)) {
             return Stream.empty();
         }

@@ -2,9 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.guarantee;
 
-import io.idempotent.it.scenarios.tasks.ends.Ending;
-import io.idempotent.it.server.Http;
-import io.idempotent.testing.Eventually;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -12,6 +9,10 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+
+import io.idempotent.it.scenarios.tasks.ends.Ending;
+import io.idempotent.it.server.Http;
+import io.idempotent.testing.Eventually;
 import org.assertj.core.api.SoftAssertions;
 
 /**
@@ -35,8 +36,11 @@ record CommitEndings(Http http, String resource, CartTables tables, int connecti
 
     void failFlushes() throws SQLException {
         for (Ending ending : List.of(Ending.CONSTRAINT, Ending.STALE_VERSION)) {
-            String expected = send(Endpoint.WITHOUT_ANNOTATION, ending, prepareName(), "").join();
-            softly.assertThat(expected).as(describe(Endpoint.WITHOUT_ANNOTATION, ending)).startsWith("409");
+            String expected =
+                    send(Endpoint.WITHOUT_ANNOTATION, ending, prepareName(), "").join();
+            softly.assertThat(expected)
+                    .as(describe(Endpoint.WITHOUT_ANNOTATION, ending))
+                    .startsWith("409");
             for (Endpoint endpoint : Endpoint.values()) {
                 failFlush(endpoint, ending, expected);
             }
@@ -46,7 +50,9 @@ record CommitEndings(Http http, String resource, CartTables tables, int connecti
     private void failFlush(Endpoint endpoint, Ending ending, String expected) throws SQLException {
         String name = prepareName();
         String description = describe(endpoint, ending);
-        softly.assertThat(send(endpoint, ending, name, name).join()).as(description).isEqualTo(expected);
+        softly.assertThat(send(endpoint, ending, name, name).join())
+                .as(description)
+                .isEqualTo(expected);
         softly.assertThat(tables.countCarts(name)).as(description + ": carts").isZero();
 
         for (int retry = 0; retry < 2; retry++) {
@@ -62,9 +68,12 @@ record CommitEndings(Http http, String resource, CartTables tables, int connecti
     void returnQueryingGetter() throws SQLException {
         String name = prepareName();
         String description = describe(Endpoint.HEADER_KEY, Ending.QUERYING_GETTER);
-        String response = send(Endpoint.HEADER_KEY, Ending.QUERYING_GETTER, name, name).join();
+        String response =
+                send(Endpoint.HEADER_KEY, Ending.QUERYING_GETTER, name, name).join();
         softly.assertThat(response).as(description).startsWith("200").contains("\"count\":1");
-        softly.assertThat(tables.countItems(name + "-1")).as(description + ": items").isOne();
+        softly.assertThat(tables.countItems(name + "-1"))
+                .as(description + ": items")
+                .isOne();
     }
 
     /** Stops at the first lost task, because an exhausted pool makes every later case wait for its timeout. */
@@ -89,7 +98,9 @@ record CommitEndings(Http http, String resource, CartTables tables, int connecti
         String description = describe(endpoint, ending);
         softly.assertThat(responses).as(description).allMatch(response -> response.startsWith("20"));
         softly.assertThat(tables.countCarts(name)).as(description + ": carts").isEqualTo(callers);
-        softly.assertThat(tables.countCarts(name + "-task")).as(description + ": tasks").isEqualTo(callers);
+        softly.assertThat(tables.countCarts(name + "-task"))
+                .as(description + ": tasks")
+                .isEqualTo(callers);
     }
 
     private String prepareName() throws SQLException {

@@ -2,10 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.guarantee;
 
-import java.util.concurrent.CompletableFuture;
-import io.idempotent.it.scenarios.tasks.ends.CallForm;
-import io.idempotent.it.server.Http;
-import io.idempotent.testing.Eventually;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -15,7 +11,13 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import io.idempotent.it.scenarios.tasks.ends.CallForm;
+import io.idempotent.it.server.Http;
+import io.idempotent.testing.Eventually;
 import org.assertj.core.api.SoftAssertions;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -25,7 +27,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * @param stop the first part of the calls' names
  * @param signals the directory in which the calls report their progress
  */
-record StoppedCalls(String stop, Http http, List<CallForm> forms, Path signals, CartTables tables, SoftAssertions softly) {
+record StoppedCalls(
+        String stop, Http http, List<CallForm> forms, Path signals, CartTables tables, SoftAssertions softly) {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     /** Begins the calls, stops the application, and releases the prompt calls as soon as the shutdown waits for them. */
@@ -70,14 +73,18 @@ record StoppedCalls(String stop, Http http, List<CallForm> forms, Path signals, 
     void checkRecords(boolean isInnerGuarded) throws SQLException {
         for (CallForm form : forms) {
             String prompt = name(form, "prompt");
-            softly.assertThat(hasSignal(prompt, "returned")).as(prompt + " has returned").isTrue();
+            softly.assertThat(hasSignal(prompt, "returned"))
+                    .as(prompt + " has returned")
+                    .isTrue();
         }
         for (Map.Entry<String, CallForm> call : listCalls().entrySet()) {
             String name = call.getKey();
             int carts = tables.countCarts(name);
             boolean isGuarded = isInnerGuarded || !name.equals(name(CallForm.INNER_TRANSACTION, "late"));
             if (isGuarded && hasSignal(name, "returned")) {
-                softly.assertThat(carts).as("carts of " + name + ", which has returned").isOne();
+                softly.assertThat(carts)
+                        .as("carts of " + name + ", which has returned")
+                        .isOne();
             }
             int records = tables.countSucceededRecords(name);
             if (records > 0 || commitsWithRecord(call.getValue())) {
@@ -97,9 +104,14 @@ record StoppedCalls(String stop, Http http, List<CallForm> forms, Path signals, 
             if (commitsWithRecord(call.getValue())) {
                 String name = call.getKey();
                 String path = "calls/now/" + call.getValue() + "/" + name;
-                boolean hasSucceeded = Eventually.becomesTrue(PATIENCE, () -> http.call(path).statusCode() == 204);
-                softly.assertThat(hasSucceeded).as("the retry of " + name + " succeeds").isTrue();
-                softly.assertThat(tables.countCarts(name)).as("carts of " + name + " after its retry").isOne();
+                boolean hasSucceeded =
+                        Eventually.becomesTrue(PATIENCE, () -> http.call(path).statusCode() == 204);
+                softly.assertThat(hasSucceeded)
+                        .as("the retry of " + name + " succeeds")
+                        .isTrue();
+                softly.assertThat(tables.countCarts(name))
+                        .as("carts of " + name + " after its retry")
+                        .isOne();
             }
         }
     }

@@ -2,6 +2,17 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.guarantee;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
 import io.idempotent.it.replay.ExactReplayIT;
 import io.idempotent.it.scenarios.tasks.ends.CallForm;
 import io.idempotent.it.server.BuildOutputs;
@@ -20,25 +31,13 @@ import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.sql.SQLException;
-import java.time.Duration;
-import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
 import static io.idempotent.testing.TestDatabase.POSTGRESQL;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Runs {@link CommitEndings} and {@link StoppedCalls} on each pair of a runtime and a JPA provider. The methods persist
@@ -81,7 +80,9 @@ class TransactionEndsIT {
 
     @Test
     void payara7WithHibernate() throws Exception {
-        runOn(new PayaraAutodeployServer("Payara 7 Hibernate ends", "payara-micro-7", Jdk.from(21)), GuaranteeWar::withHibernate);
+        runOn(
+                new PayaraAutodeployServer("Payara 7 Hibernate ends", "payara-micro-7", Jdk.from(21)),
+                GuaranteeWar::withHibernate);
     }
 
     @Test
@@ -146,13 +147,15 @@ class TransactionEndsIT {
             GuaranteeWar war = new GuaranteeWar(server, pool).withCarts().withPoolSize(SMALL_POOL);
             wars.put(pool, provider.apply(war).write(pool.name(), "api/calls"));
         }
-        try (server; CartTables tables = CartTables.create(lasting.url())) {
+        try (server;
+                CartTables tables = CartTables.create(lasting.url())) {
             start(server, Map.of(), List.copyOf(wars.values()));
             for (Pool pool : smallPools) {
                 endCommits(new Http(server.address(wars.get(pool))), pool);
             }
             Http http = new Http(server.address(wars.get(lasting)));
-            // WildFly waits for every running EJB before it closes JPA, so such a call would keep the others from being late.
+            // WildFly waits for every running EJB before it closes JPA, so such a call would keep the others from being
+            // late.
             List<CallForm> forms = server instanceof WildFlyServer ? WITHOUT_EJB : List.of(CallForm.values());
             redeploy(server, wars.get(lasting), new StoppedCalls("redeploy", http, forms, signals, tables, softly));
             terminate(server, new StoppedCalls("sigterm", http, forms, signals, tables, softly));
@@ -205,6 +208,7 @@ class TransactionEndsIT {
         calls.runDuring(server::terminate);
         server.awaitEnd();
         calls.checkRecords(/* isInnerGuarded= */ !(server instanceof DroppingServer));
-        softly.assertThat(server.log().lines().filter(line -> line.matches(".*IDEMPOTENT-(386|451|830).*"))).isEmpty();
+        softly.assertThat(server.log().lines().filter(line -> line.matches(".*IDEMPOTENT-(386|451|830).*")))
+                .isEmpty();
     }
 }

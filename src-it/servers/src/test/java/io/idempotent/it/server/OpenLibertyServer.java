@@ -49,7 +49,8 @@ public final class OpenLibertyServer extends DroppingServer {
     @Override
     ProcessBuilder program(List<Deployment> deployments) throws IOException {
         Files.createDirectories(drop());
-        Files.writeString(server().resolve("server.xml"), SERVER_XML.formatted(port(), libraries(), definePools() + elements));
+        Files.writeString(
+                server().resolve("server.xml"), SERVER_XML.formatted(port(), libraries(), definePools() + elements));
         dropAll(deployments);
         ProcessBuilder program =
                 new ProcessBuilder(BuildOutputs.file("wlp/bin/server").toString(), "run", "matrix");

@@ -99,8 +99,10 @@ public abstract class ServerProcess implements ServerUnderTest {
 
     /** Waits until the server's process has ended, and fails the test if it does not. */
     public final void awaitEnd() {
-        if (!Eventually.becomesTrue(END_LIMIT, () -> !isAlive() && terminated.stream().noneMatch(ProcessHandle::isAlive))) {
-            throw new AssertionError(name + " is still running after " + END_LIMIT + ". Its last lines:\n" + lastLines());
+        if (!Eventually.becomesTrue(
+                END_LIMIT, () -> !isAlive() && terminated.stream().noneMatch(ProcessHandle::isAlive))) {
+            throw new AssertionError(
+                    name + " is still running after " + END_LIMIT + ". Its last lines:\n" + lastLines());
         }
     }
 

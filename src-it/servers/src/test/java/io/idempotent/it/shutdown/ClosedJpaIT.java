@@ -7,7 +7,6 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +14,6 @@ import java.util.stream.Stream;
 
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerProcess;
-import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Jdk;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,7 +49,9 @@ class ClosedJpaIT {
             assertThat(withJpa).allSatisfy(name -> assertThat(first).contains(name + " is held", name + " threw"));
             assertThat(UNAFFECTED).allSatisfy(name -> assertThat(first).contains(name + " returned"));
             assertThat(first).contains("The shutdown has closed JPA").doesNotContain("StackOverflowError");
-            assertThat(first.contains("IDEMPOTENT-840")).as("the warning of unguarded transactions").isEqualTo(module.endsWith("audited"));
+            assertThat(first.contains("IDEMPOTENT-840"))
+                    .as("the warning of unguarded transactions")
+                    .isEqualTo(module.endsWith("audited"));
             assertThat(first).doesNotContain("IDEMPOTENT-451");
             assertThat(readBookings(statement)).containsExactlyInAnyOrderElementsOf(UNAFFECTED);
 

@@ -2,8 +2,19 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios.tasks.ends;
 
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import io.idempotent.it.scenarios.Database;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+
 import jakarta.enterprise.concurrent.ContextService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
@@ -16,19 +27,8 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import java.io.File;
-import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
-import javax.naming.InitialContext;
-import javax.naming.NamingException;
+
+import io.idempotent.it.scenarios.Database;
 
 /**
  * Makes calls on threads that nothing stops, as a consumer of a message broker may. An application that stops serves no
@@ -151,7 +151,8 @@ public class BackgroundCalls {
     }
 
     private void insertWithJdbc(String name) {
-        database.update("INSERT INTO cart (id, name) VALUES (?, ?)", UUID.randomUUID().toString(), name);
+        database.update(
+                "INSERT INTO cart (id, name) VALUES (?, ?)", UUID.randomUUID().toString(), name);
     }
 
     private void callInTransaction(String name, Runnable write, Runnable pause) throws Exception {

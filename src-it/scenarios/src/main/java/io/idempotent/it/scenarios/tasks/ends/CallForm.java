@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios.tasks.ends;
 
-import jakarta.ejb.EJB;
-
 /** The forms of a call that {@link BackgroundCalls} makes. Each adds one cart. */
 public enum CallForm {
     OWN_TRANSACTION,

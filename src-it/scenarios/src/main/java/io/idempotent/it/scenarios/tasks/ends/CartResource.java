@@ -2,8 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios.tasks.ends;
 
-import io.idempotent.Idempotent;
-import io.idempotent.KeyType;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
@@ -15,9 +17,9 @@ import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
-import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+
+import io.idempotent.Idempotent;
+import io.idempotent.KeyType;
 
 /** Has one endpoint for each way in which a request reaches {@link Carts}. */
 @Produces("application/json")
@@ -33,27 +35,41 @@ public class CartResource {
 
     @POST
     @Path("WITHOUT_ANNOTATION")
-    public Cart writeWithoutAnnotation(@QueryParam("ending") Ending ending, @QueryParam("name") String name, @QueryParam("connections") int connections) {
+    public Cart writeWithoutAnnotation(
+            @QueryParam("ending") Ending ending,
+            @QueryParam("name") String name,
+            @QueryParam("connections") int connections) {
         return carts.write(ending, name, connections);
     }
 
     @POST
     @Path("{entry:HEADER_KEY|WITHOUT_KEY}")
     @Idempotent(type = KeyType.OPTIONAL_HEADER)
-    public Cart writeWithOptionalKey(@QueryParam("ending") Ending ending, @QueryParam("name") String name, @QueryParam("connections") int connections) {
+    public Cart writeWithOptionalKey(
+            @QueryParam("ending") Ending ending,
+            @QueryParam("name") String name,
+            @QueryParam("connections") int connections) {
         return carts.write(ending, name, connections);
     }
 
     @POST
     @Path("KEY_EXPRESSION")
     @Idempotent(key = "#{key}")
-    public int writeWithKeyExpression(@QueryParam("key") String key, @QueryParam("ending") Ending ending, @QueryParam("name") String name, @QueryParam("connections") int connections) {
+    public int writeWithKeyExpression(
+            @QueryParam("key") String key,
+            @QueryParam("ending") Ending ending,
+            @QueryParam("name") String name,
+            @QueryParam("connections") int connections) {
         return carts.write(ending, name, connections).getAmount();
     }
 
     @POST
     @Path("CALLERS_TRANSACTION")
-    public void writeThroughDesk(@QueryParam("key") String key, @QueryParam("ending") Ending ending, @QueryParam("name") String name, @QueryParam("connections") int connections) {
+    public void writeThroughDesk(
+            @QueryParam("key") String key,
+            @QueryParam("ending") Ending ending,
+            @QueryParam("name") String name,
+            @QueryParam("connections") int connections) {
         desk.run(key, () -> carts.write(ending, name, connections));
     }
 

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios.tasks.ends;
 
-
 /** Describes what happens at the end of a method's transaction. */
 public enum Ending {
     COMMIT,

@@ -2,9 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios.tasks.ends.ejb;
 
+import jakarta.ejb.Stateless;
+
 import io.idempotent.Idempotent;
 import io.idempotent.it.scenarios.tasks.ends.CartDesk;
-import jakarta.ejb.Stateless;
 
 @Stateless
 public class DeskEjb implements CartDesk.OfEjb {
