@@ -99,7 +99,7 @@ public class IdempotencyRuntime {
             @Observes @Initialized(ApplicationScoped.class) @Priority(Interceptor.Priority.LIBRARY_BEFORE)
                     Object application) {
         if (ClosedJpaGuard.canSeeInnerTransactions()) {
-            InnerTransactions.Observer.reportTo(library);
+            InnerTransactions.Observer.subscribe(library);
         }
         if (!isQuarkus()) {
             awaitsServlets = GlassFish.firesStartupEarly(lookup())
@@ -282,6 +282,9 @@ public class IdempotencyRuntime {
     @PreDestroy
     void stop() {
         library.stop();
+        if (ClosedJpaGuard.canSeeInnerTransactions()) {
+            InnerTransactions.Observer.unsubscribe(library);
+        }
     }
 
     /** Prefers the instance from the library's start, because the thread of the first task may have no JNDI names. */

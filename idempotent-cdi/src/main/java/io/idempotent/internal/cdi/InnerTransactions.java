@@ -2,8 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
-import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.stream.Stream;
 
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Destroyed;
@@ -30,7 +31,6 @@ import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.Warnings;
 import io.idempotent.internal.tx.ServerTransactions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reports new transactions to the {@link ClosedJpaGuard} on Quarkus and Helidon. The guard would otherwise miss a
@@ -90,12 +90,15 @@ public class InnerTransactions implements BuildCompatibleExtension {
 
     /** The runtime notifies this observer on the thread that has begun a transaction. */
     public static class Observer implements SyntheticObserver<Object> {
-        /** The field is static, because Quarkus creates an observer for each event. A live reload replaces its value. */
-        private static volatile @Nullable LazyLibrary library;
+        /** The libraries of the running applications. The set is static, because Quarkus creates an observer per event. */
+        private static final Set<LazyLibrary> LIBRARIES = new CopyOnWriteArraySet<>();
 
-        /** Names the library of the application that is starting. */
-        static void reportTo(LazyLibrary starting) {
-            library = starting;
+        static void subscribe(LazyLibrary library) {
+            LIBRARIES.add(library);
+        }
+
+        static void unsubscribe(LazyLibrary library) {
+            LIBRARIES.remove(library);
         }
 
         @Override
@@ -106,12 +109,12 @@ public class InnerTransactions implements BuildCompatibleExtension {
         private static void guardIfCallsRun() {
             findStarted()
                     .filter(started -> !started.drivers().running().isEmpty())
-                    .flatMap(Library::jpaGuard)
-                    .ifPresent(ClosedJpaGuard::guardCurrentTransaction);
+                    .flatMap(started -> started.jpaGuard().stream())
+                    .forEach(ClosedJpaGuard::guardCurrentTransaction);
         }
 
-        private static Optional<Library> findStarted() {
-            return Optional.ofNullable(library).flatMap(LazyLibrary::ifStarted);
+        private static Stream<Library> findStarted() {
+            return LIBRARIES.stream().flatMap(library -> library.ifStarted().stream());
         }
     }
 
@@ -119,7 +122,7 @@ public class InnerTransactions implements BuildCompatibleExtension {
     public static class GapWarning implements SyntheticObserver<Startup> {
         @Override
         public void observe(EventContext<Startup> event, Parameters parameters) {
-            if (Observer.findStarted().isPresent()) {
+            if (Observer.findStarted().findAny().isPresent()) {
                 Warnings.log(new Problem(
                         Message.INNER_TRANSACTIONS_UNGUARDED,
                         "shutdown",

@@ -99,7 +99,7 @@ class ChangeDuringCommitTest {
         @POST
         @Path("counting")
         @Idempotent(type = KeyType.HEADER)
-        public CountingArticle saveCounting() {
+        public CountingArticle saveCounting(@HeaderParam("Idempotency-Key") String key) {
             CountingArticle article = new CountingArticle();
             new TransactionSynchronizationRegistryImple().registerInterposedSynchronization(new CountedFlush(article));
             return article;
