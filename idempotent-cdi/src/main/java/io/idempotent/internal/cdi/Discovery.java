@@ -155,7 +155,7 @@ public class Discovery implements Extension {
     }
 
     void observeTransactions(@Observes AfterBeanDiscovery discovery) {
-        if (Helidon.hasHibernate()) {
+        if (Helidon.hasHibernateWithJta()) {
             InnerTransactions.addObserverOnHelidon(discovery);
         }
     }

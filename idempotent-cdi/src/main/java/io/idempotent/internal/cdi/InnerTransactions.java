@@ -47,7 +47,8 @@ public class InnerTransactions implements BuildCompatibleExtension {
     /** Records whether the application observes the start or the end of request contexts. */
     @Registration(types = Object.class)
     public void recordObserver(ObserverInfo observer) {
-        if (Quarkus.hasHibernate() && observer.qualifiers().stream().anyMatch(InnerTransactions::isRequestEvent)) {
+        if (Quarkus.hasHibernateWithJta()
+                && observer.qualifiers().stream().anyMatch(InnerTransactions::isRequestEvent)) {
             hasRequestObserver = true;
         }
     }
@@ -67,7 +68,7 @@ public class InnerTransactions implements BuildCompatibleExtension {
      */
     @Synthesis
     public void addObserver(SyntheticComponents components) {
-        if (!Quarkus.hasHibernate()) {
+        if (!Quarkus.hasHibernateWithJta()) {
             return;
         }
         if (hasRequestObserver) {

@@ -66,9 +66,8 @@ final class JtaAfterCommitTasks implements AfterCommitTasks {
         if (!registerWithManager(queue)) {
             registry.registerInterposedSynchronization(queue);
         }
-        // The pools of Payara, GlassFish and Open Liberty take a connection back in an ordinary callback. They register
-        // it
-        // when they hand the connection out, which can be as late as JPA's flush.
+        // The pools of Payara, GlassFish and Open Liberty take a connection back in an ordinary callback.
+        // They register that callback when they hand the connection out, which can be as late as JPA's flush.
         new JtaTransaction(registry, registry.getTransactionKey()).lastBeforeCommit(queue::registerAgain);
         registry.putResource(this, queue);
         return queue;

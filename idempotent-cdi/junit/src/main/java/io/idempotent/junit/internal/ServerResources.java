@@ -51,8 +51,8 @@ final class ServerResources implements ResourceInjectionServices, JpaInjectionSe
 
     static ServerResources withEjbs(JpaUnits units, SessionBeans beans, EjbResources ofEjbs) {
         return new ServerResources(units, ofEjbs.listByType(), point -> {
-            // A stand-in inherits the fields of the bean that it replaces, such as a mail session, and must still
-            // start.
+            // A stand-in inherits the fields of the bean that it replaces, such as a mail session.
+            // It must still start.
             boolean isOfStandIn = Optional.ofNullable(point.getBean())
                     .flatMap(beans::find)
                     .filter(SessionBean::isStandIn)

@@ -55,7 +55,7 @@ public final class ClosedJpaGuard {
 
     /** Returns whether the runtime fires an event for each transaction that begins inside an idempotent method. */
     public static boolean canSeeInnerTransactions() {
-        return Quarkus.hasHibernate() || Helidon.hasHibernate();
+        return Quarkus.hasHibernateWithJta() || Helidon.hasHibernateWithJta();
     }
 
     /**

@@ -24,7 +24,9 @@ public final class HibernateSessions {
 
     static void checkNames(ClassLoader application) {
         List<String> names = List.of(NARAYANA + "#getTransaction", NARAYANA + "#getSynchronizations", CALLBACK);
-        new Product("Quarkus", CONSEQUENCE).expect(application, Quarkus.HIBERNATE_EXTENSION, names);
+        if (Quarkus.hasHibernateWithJta()) {
+            new Product("Quarkus", CONSEQUENCE).expect(application, Quarkus.HIBERNATE_EXTENSION, names);
+        }
     }
 
     /**

@@ -41,8 +41,13 @@ public final class Quarkus {
     private Quarkus() {}
 
     /** Returns whether the application has the Quarkus extension for Hibernate. */
-    public static boolean hasHibernate() {
+    static boolean hasHibernate() {
         return ServerLookup.hasClass(HIBERNATE_EXTENSION);
+    }
+
+    /** Returns whether it also has the extension for JTA, which an application with Hibernate Reactive can lack. */
+    public static boolean hasHibernateWithJta() {
+        return hasHibernate() && ServerLookup.hasClass("io.quarkus.narayana.jta.QuarkusTransaction");
     }
 
     /**

@@ -42,6 +42,7 @@ class ChangedProductsTest {
             io.quarkus.hibernate.orm.runtime.tenant: class TenantResolver {}
             io.quarkus.reactive.transaction.runtime: class TransactionalInterceptorBase { \
                 public static final String TRANSACTIONAL_METHOD_KEY = "flag.of.this.version"; }
+            io.quarkus.narayana.jta: class QuarkusTransaction {}
             io.quarkus.scheduler: class Scheduled {}
             io.quarkus.scheduler: class Scheduler {}
             io.quarkus.scheduler: class ScheduledExecution { public Trigger getTrigger() { return new Trigger(); } }

@@ -154,8 +154,7 @@ class TransactionEndsIT {
                 endCommits(new Http(server.address(wars.get(pool))), pool);
             }
             Http http = new Http(server.address(wars.get(lasting)));
-            // WildFly waits for every running EJB before it closes JPA, so such a call would keep the others from being
-            // late.
+            // WildFly waits for every running EJB before it closes JPA, so no other call would be late.
             List<CallForm> forms = server instanceof WildFlyServer ? WITHOUT_EJB : List.of(CallForm.values());
             redeploy(server, wars.get(lasting), new StoppedCalls("redeploy", http, forms, signals, tables, softly));
             terminate(server, new StoppedCalls("sigterm", http, forms, signals, tables, softly));
