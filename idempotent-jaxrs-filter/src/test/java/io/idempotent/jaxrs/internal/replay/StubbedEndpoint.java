@@ -90,6 +90,7 @@ final class StubbedEndpoint {
     private Bridge bridge() {
         Bridge real = CDI.current().select(Bridge.class).get();
         return stub(Bridge.class, (name, arguments) -> switch (name) {
+            case "console" -> real.console();
             case "settings" -> real.settings();
             case "codeOf" -> real.codeOf((Class<?>) arguments[0]);
             case "usedBy" -> real.usedBy((Class<?>) arguments[0], method::equals);
