@@ -23,7 +23,10 @@ const SAFE_METHODS = ["get", "head", "options"];
 const TRACE_HEADER = /^(traceparent|tracestate|sentry-trace|b3|x-b3-.+|(x-)?(request|correlation|trace)-?id)$/i;
 // These headers name no tenant, and can also differ within a double click, as when a login renews the CSRF token.
 const CSRF_HEADER = /([cx]srf|anti-?forgery|request-?verification)[-_]?(token|header|protection)?$/i;
-const TIME_HEADER = /(timestamp(-ms|-utc)?|nonce)$|^(x-)?((request|client)-?(time|date)|time|date|sent-at)$/i;
+const NONCE_HEADER = /^(x-)?((request|client)-?)?nonce$/i;
+const TIME_HEADER = /timestamp(-ms|-utc)?$|^(x-)?((request|client)-?time|sent-at)$/i;
+// A timestamp may be rounded to seconds, and is taken a moment before its call.
+const CLOCK_SLACK_MILLIS = 2000;
 
 /** @type {Map<string, Turn<unknown>>} */
 const latestTurns = new Map();
@@ -201,8 +204,8 @@ async function sendAfter(previous, call, slot) {
   const isComparable = before !== null && now !== null;
   if (isComparable && before === now && previous.call.user === call.user) {
     // A stale token or timestamp may have caused a rejection, so a request with a fresh one is then still sent.
-    const compared = reply.response.ok ? "stable" : "all";
-    const hasSameHeaders = previous.call.headers[compared] === call.headers[compared];
+    const [earlier, later] = [previous.call.headers, call.headers];
+    const hasSameHeaders = earlier.all === later.all || (reply.response.ok && areOnlyRenewed(earlier, later));
     return hasSameHeaders ? reply : sendWithOtherHeaders(call, slot, reply);
   }
   // A user who has changed the request before its confirmation came may have meant a correction.
@@ -723,8 +726,38 @@ function omitBoundary(text, request) {
 /** @type {(headers: Iterable<[string, unknown]>, settings: unknown[]) => Transport<unknown>["headers"]} */
 function describeHeaders(headers, settings) {
   const all = [...headers].filter(([name]) => !TRACE_HEADER.test(name));
-  const stable = all.filter(([name]) => !CSRF_HEADER.test(name) && !TIME_HEADER.test(name));
-  return { all: JSON.stringify([all, settings]), stable: JSON.stringify([stable, settings]) };
+  const stable = all.filter(([name]) => ![CSRF_HEADER, NONCE_HEADER, TIME_HEADER].some((kind) => kind.test(name)));
+  const timestamps = all.filter(([name]) => TIME_HEADER.test(name));
+  return {
+    all: JSON.stringify([all, settings]),
+    stable: JSON.stringify([stable, settings]),
+    times: new Map(timestamps.map(([name, value]) => [name, parseMillis(String(value))])),
+    calledAt: Date.now(),
+  };
+}
+
+/**
+ * Reads a date, or the seconds or milliseconds since 1970. Returns NaN for any other text.
+ *
+ * @param {string} text
+ */
+function parseMillis(text) {
+  const isInSeconds = /^\d{10}(\.\d+)?$/.test(text);
+  if (isInSeconds) return Number(text) * 1000;
+  const isDate = Number.isNaN(Number(text)) && /\d{4}/.test(text);
+  return isDate ? Date.parse(text) : Number(text);
+}
+
+/**
+ * Returns whether only CSRF tokens, nonces and the time of the click differ. A timestamp that has moved further than the
+ * clock is a part of the order, such as its due date.
+ *
+ * @type {(earlier: Transport<unknown>["headers"], later: Transport<unknown>["headers"]) => boolean}
+ */
+function areOnlyRenewed(earlier, later) {
+  const limit = later.calledAt - earlier.calledAt + CLOCK_SLACK_MILLIS;
+  const moves = [...later.times].map(([name, time]) => Math.abs(time - (earlier.times.get(name) ?? time)));
+  return earlier.stable === later.stable && !moves.some((move) => move > limit);
 }
 
 /** @param {Blob | Request} source */

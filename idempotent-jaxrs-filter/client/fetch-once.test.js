@@ -357,6 +357,23 @@ const CHANGING_HEADERS = [
   "X-Nonce",
 ];
 
+const MEANINGFUL_HEADERS = [
+  "Authorization",
+  "X-Auth-Token",
+  "X-CSRF-Tenant",
+  "X-Timestamp-Account",
+  "X-Delivery-Date",
+  "X-Date",
+  "X-Payment-Nonce",
+];
+
+const TIME_FORMATS = {
+  milliseconds: (time) => String(time),
+  seconds: (time) => String(time / SECOND),
+  "ISO 8601": (time) => new Date(time).toISOString(),
+  "HTTP's format": (time) => new Date(time).toUTCString(),
+};
+
 for (const [library, send] of Object.entries(LIBRARIES)) {
   const sendFor = (tenant) => send("a", { "X-Tenant": tenant });
   const sendTraced = () => send("a", { "X-Trace": randomUUID() });
@@ -398,7 +415,23 @@ for (const [library, send] of Object.entries(LIBRARIES)) {
     assertOutcome("XaYaZa", 0);
   });
 
-  for (const header of ["Authorization", "X-Auth-Token", "X-CSRF-Tenant", "X-Timestamp-Account", "X-Delivery-Date"]) {
+  for (const [format, write] of Object.entries(TIME_FORMATS)) {
+    const sendAt = (millis) => send("a", { "X-Timestamp": write(Date.UTC(2027, 0, 1) + millis) });
+
+    test(`${library}: a timestamp in ${format} that follows the clock makes no new request`, async () => {
+      const first = sendAt(0);
+      mock.timers.tick(10 * SECOND);
+      await Promise.all([first, sendAt(11 * SECOND)]);
+      assert.equal(fetch.mock.callCount(), 1);
+    });
+
+    test(`${library}: a timestamp in ${format} that names another time reaches the server`, async () => {
+      await Promise.all([sendAt(0), sendAt(10 * SECOND), sendAt(-HOUR)]);
+      assert.equal(fetch.mock.callCount(), 3);
+    });
+  }
+
+  for (const header of MEANINGFUL_HEADERS) {
     test(`${library}: a request with another ${header} reaches the server`, async () => {
       await Promise.all(["1", "2"].map((value) => send("a", { [header]: value })));
       assert.equal(fetch.mock.callCount(), 2);

@@ -13,6 +13,9 @@ export interface Transport<R> {
     all: string;
     /** Also leaves out CSRF tokens, timestamps and nonces. */
     stable: string;
+    /** Has the milliseconds of each timestamp by the name of its header. */
+    times: Map<string, number>;
+    calledAt: number;
   };
   send(header: string, key: string): Promise<Reply<R>>;
 }
