@@ -29,6 +29,8 @@ public record ClassifiedProvider(
         OPAQUE,
 
         READS_STATE,
+        /** The code reads state, and also calls something that could reach JPA. */
+        MAY_RUN_QUERY,
         CHANGES_STATE,
         INSPECTS_ENTITY,
         REPLACES_ENTITY,

@@ -170,9 +170,9 @@ public final class ProviderChain {
                 .toList();
     }
 
-    /** Returns whether a getter or serializer of the class reads state. */
-    public boolean readsState(Class<?> entityClass) {
-        return codeOf(entityClass).stream().anyMatch(code -> code.has(Trait.READS_STATE));
+    /** Returns whether a getter or serializer of the class may run a query. */
+    public boolean mayRunQuery(Class<?> entityClass) {
+        return codeOf(entityClass).stream().anyMatch(code -> code.has(Trait.MAY_RUN_QUERY));
     }
 
     private List<ClassifiedProvider> codeOf(Class<?> entityClass) {

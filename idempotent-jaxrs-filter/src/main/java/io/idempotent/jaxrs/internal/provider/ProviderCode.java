@@ -32,6 +32,7 @@ record ProviderCode(CallGraph code) {
             + "|StringBuilder|Throwable|\\w*(Exception|Error)|(annotation|reflect).\\w+)|security.\\w*Digest\\w*"
             + "|util.((stream|zip|function).)?(?!ServiceLoader)[\\w$]+|io.(?!File)\\w+|nio.\\w+Buffer"
             + "|sql.(Date|Time\\w*)|net.URL\\w+coder|util.concurrent.TimeUnit)";
+    private static final String HOLDER = "java.(lang.\\w*ThreadLocal|util.concurrent.(atomic.|Concurrent)\\w+)";
     private static final String LOOKUP =
             ".*#((get|has)(Propert|Attribute|Session).*|invoke|newInstance|forName|getContextResolver|register)";
 
@@ -124,6 +125,13 @@ record ProviderCode(CallGraph code) {
                 || calls(LOOKUP)
                 || code.platform.stream().anyMatch(used -> !used.owner().matches(PURE))
                 || code.fields.stream().anyMatch(field -> isShared(field) && !isConstant(field));
+    }
+
+    /** Returns false if the code only computes with fields and with the JDK's holders of values, such as a tax rate. */
+    boolean mayReachJpa() {
+        return !code.unknown.isEmpty()
+                || calls("java.util.function\\..*|.*#(invoke|newInstance)")
+                || code.platform.stream().anyMatch(used -> !used.owner().matches(PURE + "|" + HOLDER));
     }
 
     private boolean isShared(Field field) {
