@@ -130,8 +130,8 @@ public class InnerTransactions implements BuildCompatibleExtension {
                         "The application observes the events of @RequestScoped, so the library cannot watch a transaction"
                                 + " that begins and ends inside an idempotent method. If a shutdown closes Hibernate during"
                                 + " such a transaction, the call counts as done without its writes. Call flush() at the end"
-                                + " of it, or put @Transactional on the idempotent method. If you have no such"
-                                + " transaction, nothing is wrong."));
+                                + " of it, or put @Transactional on the idempotent method, and let the inner work join"
+                                + " that transaction. If you have no inner transaction, nothing is wrong."));
             }
         }
     }

@@ -70,7 +70,7 @@ public final class ClosedJpaGuard {
                     "The server closes Hibernate during calls of " + new TreeSet<>(operations) + ". Their own"
                             + " transactions are safe. But a transaction that begins and ends inside such a method can now"
                             + " commit without its writes. Call flush() at the end of it, or put @Transactional on the"
-                            + " idempotent method."));
+                            + " idempotent method, and let the inner work join that transaction."));
         }
     }
 

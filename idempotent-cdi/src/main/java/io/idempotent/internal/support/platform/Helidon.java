@@ -36,7 +36,7 @@ public final class Helidon {
     /** Returns whether the runtime is Helidon MP, and the application has Hibernate and Jakarta Transactions. */
     public static boolean hasHibernateWithJta() {
         return isPresent()
-                && ServerLookup.hasClass("org.hibernate.Session")
+                && ServerLookup.hasClass(HibernateFactories.MARKER)
                 && ServerLookup.hasClass("jakarta.transaction.TransactionScoped");
     }
 

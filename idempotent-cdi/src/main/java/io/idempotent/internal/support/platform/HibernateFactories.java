@@ -21,18 +21,19 @@ import java.util.function.Supplier;
  * <p>Products: Hibernate 6.6 and 7.2, Quarkus 3.33. Tests: {@code TransactionEndsIT}, {@code ClosedJpaIT}.
  */
 public final class HibernateFactories {
-    private static final String MARKER = "org.hibernate.Session";
+    /** This class exists wherever Hibernate does. */
+    static final String MARKER = "org.hibernate.Session";
+
     private static final String REGISTRY = "org.hibernate.internal.SessionFactoryRegistry";
+    private static final String COORDINATORS = "org.hibernate.resource.transaction.spi.TransactionCoordinatorBuilder";
     private static final Product HIBERNATE = new Product(
             "Hibernate",
             "a call that outlasts a shutdown or an undeployment can count as done without its writes, unless it calls flush()");
 
-    private final List<ClassLoader> modules;
-    private final Supplier<List<?>> candidates;
+    private final Supplier<List<?>> factories;
 
-    private HibernateFactories(List<ClassLoader> modules, Supplier<List<?>> candidates) {
-        this.modules = modules;
-        this.candidates = candidates;
+    private HibernateFactories(Supplier<List<?>> factories) {
+        this.factories = factories;
     }
 
     /**
@@ -43,7 +44,7 @@ public final class HibernateFactories {
     public static Optional<HibernateFactories> of(List<ClassLoader> modules, Function<Class<?>, List<?>> beans) {
         if (Quarkus.hasHibernate()) {
             return Product.load("jakarta.persistence.EntityManagerFactory", modules.get(0))
-                    .map(type -> new HibernateFactories(modules, () -> beans.apply(type)));
+                    .map(type -> new HibernateFactories(() -> beans.apply(type)));
         }
         List<Map<?, ?>> registries = modules.stream()
                 .flatMap(module -> Product.load(MARKER, module).stream())
@@ -53,11 +54,10 @@ public final class HibernateFactories {
         if (registries.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new HibernateFactories(
-                modules,
-                () -> registries.stream()
-                        .flatMap(byId -> byId.values().stream())
-                        .toList()));
+        return Optional.of(new HibernateFactories(() -> registries.stream()
+                .flatMap(byId -> byId.values().stream())
+                .filter(factory -> mayUseJta(factory) && mayBelongTo(modules, factory))
+                .toList()));
     }
 
     static Optional<Map<?, ?>> readRegistry(ClassLoader hibernate) {
@@ -75,18 +75,29 @@ public final class HibernateFactories {
 
     /** Returns the application's factories that are open now. */
     public List<?> findOpen() {
-        return candidates.get().stream()
-                .filter(this::mayBelongToApplication)
-                .filter(HibernateFactories::isOpen)
-                .toList();
+        return factories.get().stream().filter(HibernateFactories::isOpen).toList();
     }
 
     /** Returns whether an {@code EntityManagerFactory} is open. A factory that fails to answer counts as closed. */
     public static boolean isOpen(Object factory) {
         try {
-            return (Boolean) call(factory, "isOpen");
+            return (Boolean) Product.call(factory, "isOpen");
         } catch (ReflectiveOperationException failure) {
             return false;
+        }
+    }
+
+    /** Returns false for a resource-local unit. No JTA commit flushes it, so the application may close it at any time. */
+    private static boolean mayUseJta(Object factory) {
+        try {
+            Object services = Product.call(factory, "getServiceRegistry");
+            Class<?> role =
+                    Class.forName(COORDINATORS, false, factory.getClass().getClassLoader());
+            Object coordinators =
+                    services.getClass().getMethod("getService", Class.class).invoke(services, role);
+            return (Boolean) role.getMethod("isJta").invoke(coordinators);
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError unknown) {
+            return true;
         }
     }
 
@@ -94,10 +105,10 @@ public final class HibernateFactories {
      * Returns false if the application can load none of the factory's entity classes. All applications on a WildFly share
      * one registry, and another application may close its factory while this one waits for its calls.
      */
-    private boolean mayBelongToApplication(Object factory) {
+    private static boolean mayBelongTo(List<ClassLoader> modules, Object factory) {
         try {
-            for (Object entity : (Set<?>) call(call(factory, "getMetamodel"), "getEntities")) {
-                if (isVisible((Class<?>) call(entity, "getJavaType"))) {
+            for (Object entity : (Set<?>) Product.call(Product.call(factory, "getMetamodel"), "getEntities")) {
+                if (canLoad(modules, (Class<?>) Product.call(entity, "getJavaType"))) {
                     return true;
                 }
             }
@@ -107,12 +118,8 @@ public final class HibernateFactories {
         }
     }
 
-    private boolean isVisible(Class<?> type) {
+    private static boolean canLoad(List<ClassLoader> modules, Class<?> type) {
         return modules.stream()
                 .anyMatch(module -> Product.load(type.getName(), module).equals(Optional.of(type)));
-    }
-
-    private static Object call(Object target, String method) throws ReflectiveOperationException {
-        return target.getClass().getMethod(method).invoke(target);
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * Finds out whether a Hibernate session has joined the calling thread's transaction. A session registers a callback
  * when it joins, but Jakarta Transactions has no method that lists the callbacks. So this class can rule a session out
- * only on Quarkus, and in a transaction without XA on Payara and GlassFish.
+ * only on Payara, GlassFish, Quarkus and Helidon, whose transaction managers it knows.
  *
  * <p>Products: Hibernate 6.6 and 7.2, Narayana 7.3, Payara 6.2025 and 7.2026. Tests: {@code TransactionEndsIT},
  * {@code ClosedJpaIT}.
@@ -26,6 +26,8 @@ public final class HibernateSessions {
         List<String> names = List.of(NARAYANA + "#getTransaction", NARAYANA + "#getSynchronizations", CALLBACK);
         if (Quarkus.hasHibernateWithJta()) {
             new Product("Quarkus", CONSEQUENCE).expect(application, Quarkus.HIBERNATE_EXTENSION, names);
+        } else if (Helidon.hasHibernateWithJta()) {
+            new Product("Helidon", CONSEQUENCE).expect(application, HibernateFactories.MARKER, names);
         }
     }
 
@@ -38,10 +40,11 @@ public final class HibernateSessions {
         if (transactionKey.getClass().getName().equals(PAYARA)) {
             return mayHaveJoinedOnPayara(transactionKey);
         }
-        return !Quarkus.hasHibernate() || mayHaveJoinedOnQuarkus();
+        boolean hasPlainNarayana = Quarkus.hasHibernate() || Helidon.hasHibernateWithJta();
+        return !hasPlainNarayana || mayHaveJoinedOnNarayana();
     }
 
-    private static boolean mayHaveJoinedOnQuarkus() {
+    private static boolean mayHaveJoinedOnNarayana() {
         try {
             Class<?> type = Class.forName(NARAYANA);
             Object transaction = type.getMethod("getTransaction").invoke(null);
@@ -57,20 +60,27 @@ public final class HibernateSessions {
     /** A transaction with XA has handed its callbacks to another transaction manager. */
     private static boolean mayHaveJoinedOnPayara(Object transaction) {
         try {
-            boolean isLocal =
-                    (Boolean) transaction.getClass().getMethod("isLocalTx").invoke(transaction);
-            return !isLocal || listsSession(transaction, "syncs") || listsSession(transaction, "interposedSyncs");
+            Object holder = transaction;
+            if (!(Boolean) Product.call(transaction, "isLocalTx")) {
+                Object xaState = read(read(transaction, "jtsTx"), "tranState");
+                holder = read(xaState, "syncImpl");
+            }
+            return listsSession(holder, "syncs") || listsSession(holder, "interposedSyncs");
         } catch (ReflectiveOperationException | RuntimeException otherVersion) {
             new Product("Payara", CONSEQUENCE).warnOfMissing("readable callbacks in " + PAYARA);
             return true;
         }
     }
 
-    private static boolean listsSession(Object transaction, String fieldName) throws ReflectiveOperationException {
-        Field field = transaction.getClass().getDeclaredField(fieldName);
-        field.setAccessible(true);
-        List<?> callbacks = (List<?>) field.get(transaction);
+    private static boolean listsSession(Object holder, String fieldName) throws ReflectiveOperationException {
+        List<?> callbacks = (List<?>) read(holder, fieldName);
         return callbacks.stream()
                 .anyMatch(callback -> callback.getClass().getName().startsWith("org.hibernate."));
+    }
+
+    private static Object read(Object owner, String fieldName) throws ReflectiveOperationException {
+        Field field = owner.getClass().getDeclaredField(fieldName);
+        field.setAccessible(true);
+        return field.get(owner);
     }
 }

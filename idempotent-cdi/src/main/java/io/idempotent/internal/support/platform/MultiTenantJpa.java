@@ -47,7 +47,7 @@ public final class MultiTenantJpa {
     static void checkNames(ClassLoader application) {
         String consequence = "tenants that share their keys may get no warning 262";
         new Product("Hibernate", consequence)
-                .expect(application, "org.hibernate.Session", List.of(RESOLVER, CONNECTIONS, TENANT_ID));
+                .expect(application, HibernateFactories.MARKER, List.of(RESOLVER, CONNECTIONS, TENANT_ID));
         new Product("Quarkus", consequence).expect(application, Quarkus.HIBERNATE_EXTENSION, List.of(QUARKUS_RESOLVER));
     }
 

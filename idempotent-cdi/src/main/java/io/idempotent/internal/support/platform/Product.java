@@ -67,6 +67,11 @@ public record Product(String name, String consequence) {
         }
     }
 
+    /** Calls a public method without parameters. */
+    static Object call(Object target, String method) throws ReflectiveOperationException {
+        return target.getClass().getMethod(method).invoke(target);
+    }
+
     /** Returns the class, unless it or one of its supertypes is missing. */
     static Optional<Class<?>> load(String name, ClassLoader loader) {
         try {

@@ -26,7 +26,7 @@ public final class Weaving {
         new Product(
                         "Hibernate",
                         "lazy proxies are not recognized, and those of different entities can look equal in a key or payload")
-                .expect(application, "org.hibernate.Session", List.of(LAZY_PROXY));
+                .expect(application, HibernateFactories.MARKER, List.of(LAZY_PROXY));
     }
 
     /** Returns whether the field or method was added by a compiler or a bytecode tool. */

@@ -22,19 +22,15 @@ public final class WildFlyModules {
      */
     public static Optional<ClassLoader> loaderOf(String path) {
         try {
-            Object own = call(WildFlyModules.class.getClassLoader(), "getModule");
-            String ear = call(own, "getName").toString().replaceFirst("\\.ear\\..*", ".ear");
-            Object modules = call(own, "getModuleLoader");
+            Object own = Product.call(WildFlyModules.class.getClassLoader(), "getModule");
+            String ear = Product.call(own, "getName").toString().replaceFirst("\\.ear\\..*", ".ear");
+            Object modules = Product.call(own, "getModuleLoader");
             Object module = modules.getClass()
                     .getMethod("loadModule", String.class)
                     .invoke(modules, ear + '.' + path.replace('/', '.'));
-            return Optional.of((ClassLoader) call(module, "getClassLoader"));
+            return Optional.of((ClassLoader) Product.call(module, "getClassLoader"));
         } catch (ReflectiveOperationException absent) {
             return Optional.empty();
         }
-    }
-
-    private static Object call(Object target, String method) throws ReflectiveOperationException {
-        return target.getClass().getMethod(method).invoke(target);
     }
 }

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 
 import io.idempotent.it.scenarios.tasks.ends.Ending;
 import io.idempotent.it.server.Http;
+import io.idempotent.it.server.ServerProcess;
 import io.idempotent.testing.Eventually;
 import org.assertj.core.api.SoftAssertions;
 
@@ -63,6 +64,19 @@ record CommitEndings(Http http, String resource, CartTables tables, int connecti
         softly.assertThat(tables.countCarts(name))
                 .as(description + ": carts after two retries")
                 .isEqualTo(endpoint.hasKey() ? 1 : 2);
+    }
+
+    /** The library logs warning 487 if it cannot store the flushed result during the commit. */
+    void returnStaticGetter(ServerProcess server) throws SQLException {
+        String name = prepareName();
+        String description = describe(Endpoint.HEADER_KEY, Ending.STATIC_GETTER);
+        int earlierLog = server.log().length();
+        for (int request = 0; request < 2; request++) {
+            String response =
+                    send(Endpoint.HEADER_KEY, Ending.STATIC_GETTER, name, name).join();
+            softly.assertThat(response).as(description).contains("\"fees\":[{\"tax\":19}]", "\"version\":2");
+        }
+        softly.assertThat(server.log().substring(earlierLog)).as(description).doesNotContain("IDEMPOTENT-487");
     }
 
     void returnQueryingGetter() throws SQLException {

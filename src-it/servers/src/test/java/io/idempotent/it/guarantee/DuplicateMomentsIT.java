@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.guarantee;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -17,11 +16,8 @@ import io.idempotent.it.guarantee.DuplicateMoments.Case;
 import io.idempotent.it.guarantee.DuplicateMoments.Change;
 import io.idempotent.it.guarantee.DuplicateMoments.Component;
 import io.idempotent.it.guarantee.DuplicateMoments.Result;
-import io.idempotent.it.replay.ExactReplayIT;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.GlassFishServer;
-import io.idempotent.it.server.H2Server;
-import io.idempotent.it.server.HelidonServer;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.OpenLibertyServer;
 import io.idempotent.it.server.PayaraMicroServer;
@@ -32,7 +28,6 @@ import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Jdk;
-import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -129,21 +124,8 @@ class DuplicateMomentsIT {
     /** This program has the other scenarios, too, and so Redis, a logged-in user and a {@code PrincipalResolver}. */
     @Test
     @Tag("slow")
-    void helidon() throws IOException, SQLException {
-        List<Path> jars = HelidonTasks.writeJars();
-        H2Server database = H2Server.start("moments");
-        try (RedisProcess redis = RedisProcess.started()) {
-            Map<String, String> settings = Map.of(
-                    "DATABASE_URL", database.url(),
-                    "IDEMPOTENT_REDIS_ADDRESS", redis.address(),
-                    "IDEMPOTENT_HTTP_REPEATABLE_PROVIDERS", ExactReplayIT.REPEATABLE_PROVIDERS);
-            runProgram(
-                    new HelidonServer("Helidon MP moments", Jdk.from(21), jars.toArray(Path[]::new)),
-                    database.url(),
-                    settings);
-        } finally {
-            database.process().close();
-        }
+    void helidon() throws Exception {
+        HelidonTasks.run("moments", DuplicateMomentsIT::runProgram);
     }
 
     private static void runProgram(ServerProcess server, String url, Map<String, String> settings) throws SQLException {

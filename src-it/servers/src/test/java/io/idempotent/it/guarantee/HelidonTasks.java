@@ -8,9 +8,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
+import io.idempotent.it.replay.ExactReplayIT;
 import io.idempotent.it.server.BuildOutputs;
+import io.idempotent.it.server.H2Server;
+import io.idempotent.it.server.HelidonServer;
+import io.idempotent.it.server.ServerProcess;
 import io.idempotent.testing.Jdk;
+import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Release;
 import io.idempotent.testing.archive.TestArchives;
 import org.jboss.shrinkwrap.api.Filters;
@@ -26,7 +32,27 @@ final class HelidonTasks {
 
     private HelidonTasks() {}
 
-    static List<Path> writeJars() throws IOException {
+    /** A test that starts the server with these settings, and stops it. */
+    interface Trial {
+        void run(ServerProcess server, String databaseUrl, Map<String, String> settings) throws Exception;
+    }
+
+    /** Runs the trial with a new database and a new Redis. */
+    static void run(String name, Trial trial) throws Exception {
+        Path[] jars = writeJars().toArray(Path[]::new);
+        H2Server database = H2Server.start(name);
+        try (RedisProcess redis = RedisProcess.started()) {
+            Map<String, String> settings = Map.of(
+                    "DATABASE_URL", database.url(),
+                    "IDEMPOTENT_REDIS_ADDRESS", redis.address(),
+                    "IDEMPOTENT_HTTP_REPEATABLE_PROVIDERS", ExactReplayIT.REPEATABLE_PROVIDERS);
+            trial.run(new HelidonServer("Helidon MP " + name, Jdk.from(21), jars), database.url(), settings);
+        } finally {
+            database.process().close();
+        }
+    }
+
+    private static List<Path> writeJars() throws IOException {
         List<Path> jars = new ArrayList<>(BuildOutputs.files(JPA_LIBRARIES));
         jars.add(writeApplication());
         return jars;

@@ -98,6 +98,14 @@ record StoppedCalls(
         softly.assertThat(tables.countCarts(name)).as("carts of " + name).isOne();
     }
 
+    /** A program that ends closes its pool soon after JPA, so a late call may still fail for that reason. */
+    void checkThatGuardSpared(CallForm form) {
+        String name = name(form, "late");
+        if (!hasSignal(name, "returned")) {
+            softly.assertThat(signals.resolve(name + ".threw")).content().doesNotContain("has closed JPA");
+        }
+    }
+
     /** Retries the calls in the new deployment. A call that has failed may hold its key until its lease expires. */
     void retry() throws SQLException {
         for (Map.Entry<String, CallForm> call : listCalls().entrySet()) {

@@ -12,15 +12,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
-import io.idempotent.it.replay.ExactReplayIT;
 import io.idempotent.it.scenarios.tasks.ends.CallForm;
 import io.idempotent.it.server.BuildOutputs;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.DroppingServer;
 import io.idempotent.it.server.GlassFishServer;
-import io.idempotent.it.server.H2Server;
-import io.idempotent.it.server.HelidonServer;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.OpenLibertyServer;
 import io.idempotent.it.server.PayaraAutodeployServer;
@@ -30,7 +28,6 @@ import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Jdk;
-import io.idempotent.testing.RedisProcess;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,6 +71,15 @@ class TransactionEndsIT {
     }
 
     @Test
+    void payara6WithHibernateAndXa() throws Exception {
+        runOn(
+                new PayaraAutodeployServer("Payara 6 XA ends"),
+                GuaranteeWar::withHibernate,
+                List.of(),
+                Pool.of(POSTGRESQL, true, true));
+    }
+
+    @Test
     void payara7() throws Exception {
         runOn(new PayaraAutodeployServer("Payara 7 ends", "payara-micro-7", Jdk.from(21)), war -> war);
     }
@@ -110,17 +116,7 @@ class TransactionEndsIT {
 
     @Test
     void helidon() throws Exception {
-        Path[] jars = HelidonTasks.writeJars().toArray(Path[]::new);
-        H2Server database = H2Server.start("ends");
-        try (RedisProcess redis = RedisProcess.started()) {
-            Map<String, String> settings = Map.of(
-                    "DATABASE_URL", database.url(),
-                    "IDEMPOTENT_REDIS_ADDRESS", redis.address(),
-                    "IDEMPOTENT_HTTP_REPEATABLE_PROVIDERS", ExactReplayIT.REPEATABLE_PROVIDERS);
-            runProgram(new HelidonServer("Helidon MP ends", Jdk.from(21), jars), database.url(), settings);
-        } finally {
-            database.process().close();
-        }
+        HelidonTasks.run("ends", this::runProgram);
     }
 
     private void runProgram(ServerProcess server, String url, Map<String, String> settings) throws Exception {
@@ -129,8 +125,10 @@ class TransactionEndsIT {
             start(server, settings, List.of(program));
             Http http = new Http(server.address(program));
             try (CartTables tables = CartTables.create(url)) {
-                endCommits(new CommitEndings(http, "carts/BEAN", tables, PROGRAM_POOL, softly));
-                terminate(server, new StoppedCalls("sigterm", http, WITHOUT_EJB, signals, tables, softly));
+                endCommits(server, new CommitEndings(http, "carts/BEAN", tables, PROGRAM_POOL, softly));
+                StoppedCalls calls = new StoppedCalls("sigterm", http, WITHOUT_EJB, signals, tables, softly);
+                terminate(server, calls);
+                calls.checkThatGuardSpared(CallForm.JDBC);
             }
         }
     }
@@ -141,9 +139,13 @@ class TransactionEndsIT {
      */
     private void runOn(DroppingServer server, UnaryOperator<GuaranteeWar> provider) throws Exception {
         List<Pool> smallPools = List.of(Pool.of(POSTGRESQL, false, false), Pool.of(POSTGRESQL, true, false));
-        Pool lasting = Pool.of(POSTGRESQL, false, true);
+        runOn(server, provider, smallPools, Pool.of(POSTGRESQL, false, true));
+    }
+
+    private void runOn(DroppingServer server, UnaryOperator<GuaranteeWar> provider, List<Pool> smallPools, Pool lasting)
+            throws Exception {
         Map<Pool, Deployment> wars = new LinkedHashMap<>();
-        for (Pool pool : List.of(smallPools.get(0), smallPools.get(1), lasting)) {
+        for (Pool pool : Stream.concat(smallPools.stream(), Stream.of(lasting)).toList()) {
             GuaranteeWar war = new GuaranteeWar(server, pool).withCarts().withPoolSize(SMALL_POOL);
             wars.put(pool, provider.apply(war).write(pool.name(), "api/calls"));
         }
@@ -151,7 +153,7 @@ class TransactionEndsIT {
                 CartTables tables = CartTables.create(lasting.url())) {
             start(server, Map.of(), List.copyOf(wars.values()));
             for (Pool pool : smallPools) {
-                endCommits(new Http(server.address(wars.get(pool))), pool);
+                endCommits(server, new Http(server.address(wars.get(pool))), pool);
             }
             Http http = new Http(server.address(wars.get(lasting)));
             // WildFly waits for every running EJB before it closes JPA, so no other call would be late.
@@ -172,14 +174,15 @@ class TransactionEndsIT {
         Eventually.holds(PATIENCE, () -> server.log().contains(" operations. Stores: "));
     }
 
-    private void endCommits(Http http, Pool pool) throws SQLException {
+    private void endCommits(ServerProcess server, Http http, Pool pool) throws SQLException {
         try (CartTables tables = CartTables.create(pool.url())) {
-            endCommits(new CommitEndings(http, "carts/BEAN", tables, SMALL_POOL, softly));
-            endCommits(new CommitEndings(http, "carts/EJB", tables, SMALL_POOL, softly));
+            endCommits(server, new CommitEndings(http, "carts/BEAN", tables, SMALL_POOL, softly));
+            endCommits(server, new CommitEndings(http, "carts/EJB", tables, SMALL_POOL, softly));
         }
     }
 
-    private static void endCommits(CommitEndings endings) throws SQLException {
+    private static void endCommits(ServerProcess server, CommitEndings endings) throws SQLException {
+        endings.returnStaticGetter(server);
         endings.failFlushes();
         endings.returnQueryingGetter();
         endings.runTasksOnBusyPool();

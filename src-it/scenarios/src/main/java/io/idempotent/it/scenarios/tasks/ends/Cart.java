@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.UUID;
 
 import jakarta.persistence.CascadeType;
+import jakarta.persistence.CollectionTable;
+import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.OneToMany;
@@ -31,6 +33,10 @@ public class Cart {
     @OneToMany(mappedBy = "cart", cascade = CascadeType.ALL)
     private List<CartItem> items = new ArrayList<>();
 
+    @ElementCollection
+    @CollectionTable(name = "cart_fee")
+    private List<CartFee> fees = new ArrayList<>();
+
     protected Cart() {}
 
     Cart(String name, int amount) {
@@ -48,6 +54,10 @@ public class Cart {
 
     public List<CartItem> getItems() {
         return items;
+    }
+
+    public List<CartFee> getFees() {
+        return fees;
     }
 
     void raiseAmount() {

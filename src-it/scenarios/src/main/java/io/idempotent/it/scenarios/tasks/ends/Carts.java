@@ -65,6 +65,12 @@ public class Carts {
                 cart.getItems().add(new CartItem(cart));
                 yield cart;
             }
+            case STATIC_GETTER -> {
+                Cart cart = entities.find(Cart.class, name + "-1");
+                cart.getFees().add(new CartFee());
+                cart.raiseAmount();
+                yield cart;
+            }
             case TASK -> {
                 Cart cart = add(name);
                 addTask(name, connections);

@@ -11,6 +11,8 @@ public enum Ending {
     STALE_VERSION,
     /** The flush inserts a {@link CartItem}. */
     QUERYING_GETTER,
+    /** The flush inserts a {@link CartFee}, and raises the cart's version. */
+    STATIC_GETTER,
     /** The method persists its cart, and then adds a transactional task. */
     TASK,
     /** The method adds a transactional task, and an observer persists the cart when the commit begins. */
