@@ -40,6 +40,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -156,15 +158,16 @@ class RollingUpgradeIT {
         upgradeWithGroupsNodeByNode("1.5.0");
     }
 
-    @Test
-    void upgradeFromRelease16_withRecordsAndEntities_keepsOneEffectAndOneResponsePerKey() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"1.6.0", "1.7.0"})
+    void upgrade_withRecordsAndEntities_keepsOneEffectAndOneResponsePerKey(String release) throws Exception {
         execute("ALTER TABLE booking ADD id BIGSERIAL, ADD version INT");
         shoppers.alsoOrder(Kind.RECORD);
         shoppers.alsoOrder(Kind.ENTITY);
-        WebArchive oldShop = Overlay.shopWithEntities(Libraries.of(Release.named("1.6.0")));
+        WebArchive oldShop = Overlay.shopWithEntities(Libraries.of(Release.named(release)));
         WebArchive currentShop = Overlay.shopWithEntities(Libraries.own());
 
-        Node old = start("1.6.0", oldShop, DefaultsLevel.NEWEST);
+        Node old = start(release, oldShop, DefaultsLevel.NEWEST);
         Node first = startWhileServing(old, currentShop, DefaultsLevel.NEWEST);
         rush(old, first);
 
