@@ -32,6 +32,7 @@ public final class Bench {
         parts.put("redis", new RedisPart());
         parts.put("front", new FrontPart());
         parts.put("cors", new CorsPart());
+        parts.put("features", new FeaturesPart());
         parts.put("memory", new MemoryPart());
         parts.put("server", new ServerPart());
         return parts;

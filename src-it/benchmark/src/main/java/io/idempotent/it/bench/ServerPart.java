@@ -90,7 +90,7 @@ final class ServerPart implements Part {
         return commands;
     }
 
-    private static List<String> poolOfTheGuide(int port, String database) throws IOException {
+    static List<String> poolOfTheGuide(int port, String database) throws IOException {
         return Page.source("docs/operations/redis.md")
                 .lines()
                 .filter(line -> line.startsWith("create-jdbc-connection-pool ") || line.startsWith("set resources."))
