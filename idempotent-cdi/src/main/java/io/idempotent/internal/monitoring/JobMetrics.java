@@ -4,7 +4,6 @@ package io.idempotent.internal.monitoring;
 
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,30 +41,15 @@ public final class JobMetrics implements Consumer<IdempotencyEvent> {
 
     private static final Duration MAX_PAUSE = Duration.ofHours(1);
 
-    /** How long a job still counts as on time after its next run was due, if the database has not been read again. */
-    private static final Duration MAX_STALENESS = Duration.ofMinutes(5);
-
     private final Map<String, Operation> operations;
     private final Clock clock;
     private final LongSupplier ticker;
     private final Map<String, Long> lastSuccess = new ConcurrentHashMap<>();
 
     /** The number of overdue keys of each job that has a record in the database. */
-    private volatile Map<String, Count> overdue = Map.of();
+    private volatile Map<String, Integer> overdue = Map.of();
 
     private volatile long pausedUntil;
-
-    /**
-     * The result of one read for a job.
-     *
-     * @param nextDue the earliest time at which another key can become overdue
-     */
-    private record Count(int overdueKeys, Instant nextDue) {
-        int at(Instant now) {
-            boolean isStale = now.minus(MAX_STALENESS).isAfter(nextDue);
-            return overdueKeys == 0 && isStale ? UNKNOWN : overdueKeys;
-        }
-    }
 
     /** Creates the metrics for the given operations. The map is not copied, because operations can be added later. */
     public JobMetrics(Map<String, Operation> operations, Clock clock, LongSupplier ticker) {
@@ -104,15 +88,15 @@ public final class JobMetrics implements Consumer<IdempotencyEvent> {
                                 && operation.definition().isDurable());
     }
 
-    /** Counts the overdue jobs. If the database fails, the counts stay until they are stale. */
+    /** Counts the overdue jobs. If the database fails, the counts stay as they were. */
     void read(Supplier<List<PeriodicJob>> jobs) {
         long begin = ticker.getAsLong();
         try {
-            Map<String, Count> counts = new HashMap<>();
+            Map<String, Integer> counts = new HashMap<>();
             jobs.get().stream()
                     .filter(job -> job.state() != PeriodicJob.State.UNKNOWN)
                     .collect(Collectors.groupingBy(PeriodicJob::operation))
-                    .forEach((name, keys) -> counts.put(name, new Count(countOverdue(name, keys), findNextDue(keys))));
+                    .forEach((name, keys) -> counts.put(name, countOverdue(name, keys)));
             overdue = counts;
         } finally {
             long end = ticker.getAsLong();
@@ -127,15 +111,6 @@ public final class JobMetrics implements Consumer<IdempotencyEvent> {
                 : (int) keys.stream()
                         .filter(job -> job.state() == PeriodicJob.State.OVERDUE)
                         .count();
-    }
-
-    private Instant findNextDue(List<PeriodicJob> keys) {
-        return keys.stream()
-                .map(job -> job.state() == PeriodicJob.State.RUNNING
-                        ? clock.instant()
-                        : job.nextDue().orElse(Instant.MAX))
-                .min(Instant::compareTo)
-                .orElseThrow();
     }
 
     /**
@@ -164,18 +139,13 @@ public final class JobMetrics implements Consumer<IdempotencyEvent> {
                         Kind.LONG_GAUGE,
                         "{key}",
                         "Keys of a job that are overdue, on all nodes; -1 if the database cannot tell",
-                        () -> series(name -> Optional.of(overdueKeys(name)))),
+                        () -> series(name -> Optional.of(overdue.getOrDefault(name, UNKNOWN)))),
                 new Instrument(
                         "idempotent.job.overrun",
                         Kind.DOUBLE_GAUGE,
                         Metrics.SECONDS,
                         "Time for which a run on this node has lasted since the next run was due",
                         () -> inSeconds(overruns.apply(ticker.getAsLong()))));
-    }
-
-    private int overdueKeys(String name) {
-        Count count = overdue.get(name);
-        return count == null ? UNKNOWN : count.at(clock.instant());
     }
 
     private Map<Map<String, String>, Number> inSeconds(Map<String, Duration> byJob) {

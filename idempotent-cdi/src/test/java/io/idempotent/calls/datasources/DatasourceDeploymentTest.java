@@ -42,6 +42,7 @@ import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.TestDatabase;
 import io.idempotent.testkit.DeployedOperations;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -179,6 +180,24 @@ class DatasourceDeploymentTest {
                     .filteredOn(meter -> meter.getId().toString().contains("datasource"))
                     .extracting(meter -> meter.getId().getName())
                     .containsExactly("idempotent.datasource.up");
+        }
+    }
+
+    @Test
+    void gaugeOfANamedDatasource_dropsWithItsHealth() {
+        try (Application application =
+                Pools.start(lendingIn("loans"), Desk.class, SeveralDatasourcesTest.Services.class)) {
+            Monitoring monitoring = application.bean(Monitoring.class);
+            Gauge up = application
+                    .bean(MeterRegistry.class)
+                    .get("idempotent.datasource.up")
+                    .tag("idempotent.datasource", "loans")
+                    .gauge();
+            assertThat(up.value()).isOne();
+
+            loans.goDown();
+            Eventually.holds(Duration.ofMinutes(1), () -> monitoring.stores().get("database:loans") == State.DOWN);
+            assertThat(up.value()).isZero();
         }
     }
 

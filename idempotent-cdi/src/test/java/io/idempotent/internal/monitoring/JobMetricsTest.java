@@ -50,12 +50,12 @@ class JobMetricsTest {
                 .isEqualTo(2);
     }
 
+    /** With -1, JobNotSucceeding would count from the last success, and fire for a job that pauses overnight. */
     @Test
-    void readFromLongBeforeTheNextRun_noLongerShowsThatTheJobIsOnTime() {
+    void count_staysUntilTheNextRead() {
         Instant now = Instant.now();
 
-        assertThat(overdueAfter(State.WAITING, now.minusSeconds(60))).isEqualTo(0);
-        assertThat(overdueAfter(State.WAITING, now.minusSeconds(600))).isEqualTo(-1);
+        assertThat(overdueAfter(State.WAITING, now.minusSeconds(600))).isEqualTo(0);
         assertThat(overdueAfter(State.OVERDUE, now.minusSeconds(600))).isEqualTo(1);
     }
 

@@ -188,10 +188,7 @@ final class LibraryStarter {
         StartupReport report = reportStartup(stores, operations);
 
         Datasources datasources = stores.datasources();
-        DatasourceStatus status = new DatasourceStatus(
-                datasources,
-                DaemonThreads.of(server, "datasources"),
-                settings.reconcile().interval());
+        DatasourceStatus status = new DatasourceStatus(datasources, DaemonThreads.of(server, "datasources"), settings);
         OperatorRecords records = new DatasourceRecords(datasources, status);
         MonitoringSetup monitors = new MonitoringSetup(server, settings, stores, operations, status, report, telemetry);
         monitors.watchJobs(background, records);

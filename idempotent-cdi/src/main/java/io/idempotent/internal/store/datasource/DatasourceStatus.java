@@ -22,6 +22,7 @@ import io.idempotent.internal.monitoring.Metrics;
 import io.idempotent.internal.monitoring.StoreStatus;
 import io.idempotent.internal.support.background.Background;
 import io.idempotent.internal.support.background.DaemonThreads;
+import io.idempotent.internal.support.settings.Settings;
 import io.idempotent.spi.Monitoring.InDoubt;
 import io.idempotent.spi.Monitoring.State;
 
@@ -37,7 +38,7 @@ public final class DatasourceStatus implements StoreStatus, AutoCloseable {
      */
     private static final Duration PATIENCE = Duration.ofMillis(500);
 
-    /** An outage must show soon, even if the application scans for expired leases rarely. */
+    /** With MicroProfile Metrics, an outage shows soon, even if the application scans for expired leases rarely. */
     private static final Duration MAX_INTERVAL = Duration.ofSeconds(10);
 
     private static final String DATASOURCE = "idempotent.datasource";
@@ -49,10 +50,19 @@ public final class DatasourceStatus implements StoreStatus, AutoCloseable {
     /** Whether anything has read the metric. Some servers have an {@code OpenTelemetry} bean that exports nothing. */
     private volatile boolean isPublished;
 
-    public DatasourceStatus(Datasources datasources, DaemonThreads threads, Duration scanInterval) {
+    public DatasourceStatus(Datasources datasources, DaemonThreads threads, Settings settings) {
         this.datasources = datasources;
         this.threads = threads.unbounded();
-        this.interval = Collections.min(List.of(scanInterval, MAX_INTERVAL));
+        this.interval = chooseInterval(settings);
+    }
+
+    /**
+     * An application may scan rarely so that its pool can drain or its database can pause. The probes are more frequent
+     * than the scans only with MicroProfile Metrics, because the other adapters are active without a setting.
+     */
+    static Duration chooseInterval(Settings settings) {
+        Duration ofScans = settings.reconcile().interval();
+        return settings.usesMicroProfileMetrics() ? Collections.min(List.of(ofScans, MAX_INTERVAL)) : ofScans;
     }
 
     /** Probes the databases periodically, for the metrics. */
@@ -161,10 +171,14 @@ public final class DatasourceStatus implements StoreStatus, AutoCloseable {
 
     private Map<Map<String, String>, Number> availability() {
         isPublished = true;
-        Duration recently = interval.multipliedBy(3);
         return datasources.all().stream()
                 .collect(Collectors.toMap(
-                        each -> Map.of(DATASOURCE, each.name().name()), each -> each.isReachable(recently) ? 1 : 0));
+                        each -> Map.of(DATASOURCE, each.name().name()), each -> countsAsUp(each) ? 1 : 0));
+    }
+
+    /** With several datasources, the metric agrees with the health check, which reports the last probe of each. */
+    private boolean countsAsUp(Datasource datasource) {
+        return datasources.hasNamed() ? datasource.isUp() : datasource.isReachable(interval.multipliedBy(3));
     }
 
     private Map<Map<String, String>, Number> assignments(Iterable<String> operations) {
