@@ -123,10 +123,14 @@ public class RecordsResource {
         return RecordsJson.ofJobs(lookUpBean(IdempotencyRecords.class).jobs(most), RecordsResource::hasFailed);
     }
 
-    /** A run that has rolled back leaves its job overdue, so only the record of such a job is read again. */
+    /**
+     * A run that has rolled back leaves its job overdue from that moment, so only the record of such a job is read again.
+     * Otherwise each idle key of a throttle would cost a query.
+     */
     private static boolean hasFailed(PeriodicJob job) {
         boolean hasRolledBack = job.state() == PeriodicJob.State.OVERDUE
                 && job.record()
+                        .filter(last -> job.nextDue().equals(Optional.of(last.since())))
                         .flatMap(last -> console().readDetails(last.id()))
                         .filter(RecordDetails::hasFailed)
                         .isPresent();
@@ -234,9 +238,14 @@ public class RecordsResource {
         }
         String operation = requireText(request, "operation");
         IdempotencyRecords records = lookUpBean(IdempotencyRecords.class);
-        Optional<String> caller = text(request, "caller");
+        // If the operator names no caller, also search under the empty caller name. That finds the header keys of guests
+        // even if the operation now takes its key from its arguments.
+        List<Optional<String>> callers = text(request, "caller")
+                .map(name -> List.of(Optional.of(name)))
+                .orElse(List.of(Optional.empty(), Optional.of("")));
         List<IdempotencyRecord> found = RecordsJson.keys(key.asJsonArray()).stream()
-                .flatMap(parts -> records.find(operation, text(request, "tenant"), caller, parts).stream())
+                .flatMap(parts -> callers.stream()
+                        .flatMap(caller -> records.find(operation, text(request, "tenant"), caller, parts).stream()))
                 .limit(1)
                 .toList();
         if (found.isEmpty() && key.asJsonArray().isEmpty()) {

@@ -8,6 +8,7 @@ import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -15,6 +16,7 @@ import java.util.function.Predicate;
 import jakarta.enterprise.context.ApplicationScoped;
 
 import io.agroal.api.AgroalDataSource;
+import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
 import io.idempotent.calls.operators.MicrometerTest.Registries;
 import io.idempotent.calls.operators.MicrometerTest.Tracing;
@@ -29,7 +31,10 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The gauges behind the alerts of an outage and of a hanging job tell a fault from a busy application. */
+/**
+ * The gauges behind the alerts of an outage and of a hanging job tell a fault from a busy application. Neither they nor
+ * an operator's search take needless connections.
+ */
 @Tag("slow")
 class OutageMetricsTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -84,6 +89,31 @@ class OutageMetricsTest {
             }
             Eventually.holds(PATIENCE, () -> run.isDone() && gauge(application, "idempotent.job.overrun") == 0);
         }
+    }
+
+    @Test
+    void searchForAMissingKey_triesTheGuest_onlyIfTheKeysMayHaveCallers() {
+        try (Application application = start(Jobs.class)) {
+            IdempotencyRecords records = application.bean(IdempotencyRecords.class);
+
+            assertThat(countConnections(() -> records.find("frequent", Optional.empty(), Optional.empty(), 7)))
+                    .isOne();
+            assertThat(countConnections(() -> records.find("unknown", Optional.empty(), Optional.empty(), 7)))
+                    .isEqualTo(2);
+        }
+    }
+
+    private int countConnections(Runnable work) {
+        Thread caller = Thread.currentThread();
+        AtomicInteger connections = new AtomicInteger();
+        getsNoConnection = thread -> {
+            if (thread.equals(caller)) {
+                connections.incrementAndGet();
+            }
+            return false;
+        };
+        work.run();
+        return connections.get();
     }
 
     @ApplicationScoped

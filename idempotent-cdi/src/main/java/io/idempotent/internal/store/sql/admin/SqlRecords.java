@@ -88,7 +88,8 @@ final class SqlRecords implements OperatorRecords {
         List<CanonicalValue> given = KeyTemplate.ofValues(operation, KeyCompiler.searched(key), new Object[0])
                 .parts();
         // The keys of unauthenticated requests are stored under a caller whose name is the empty string.
-        List<Optional<String>> callers = caller.isPresent() ? List.of(caller) : List.of(caller, Optional.of(""));
+        List<Optional<String>> callers =
+                caller.isEmpty() && mayHaveCallers(operation) ? List.of(caller, Optional.of("")) : List.of(caller);
         List<Digest> digests = callers.stream()
                 .flatMap(name ->
                         keyVariants(given).stream().map(parts -> DigestEncoder.digest(tenant, name, operation, parts)))
@@ -97,6 +98,14 @@ final class SqlRecords implements OperatorRecords {
                 .flatMap(digest -> find(digest).stream())
                 .findFirst()
                 .map(this::toRecord);
+    }
+
+    /** Returns false if this node knows that the operation's keys are not scoped to callers. */
+    private boolean mayHaveCallers(String operation) {
+        return Optional.ofNullable(operations.get(operation))
+                .map(Operation::definition)
+                .map(definition -> definition.isForRequests() || definition.includePrincipal())
+                .orElse(true);
     }
 
     private Optional<RecordRow> find(Digest digest) {
