@@ -134,7 +134,7 @@ class AlertsIT {
     }
 
     private void playKilledNode(Prometheus prometheus) {
-        CompletableFuture<?> charge = nodes.get(1).callLater("till/charge/1?seconds=600");
+        CompletableFuture<?> charge = nodes.get(1).callLater("till/charge/1?hangs=true");
         assertThat(Eventually.becomesTrue(LIMIT, () -> second.log().contains("The charge has begun")))
                 .isTrue();
         second.processes().forEach(ProcessHandle::destroyForcibly);

@@ -2,7 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.metrics;
 
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CountDownLatch;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -41,15 +41,17 @@ public class Till {
         return "paid";
     }
 
-    /** Leaves a call in doubt, by failing after the given time. */
+    /** Leaves a call in doubt, by failing, or by hanging until the test kills its node. */
     @POST
     @Path("charge/{order}")
     @Transactional
     @Idempotent(name = "till-charge", key = "#{order}", recovery = Recovery.RECONCILE, lease = "10s")
-    public String charge(@PathParam("order") String order, @QueryParam("seconds") int seconds)
+    public String charge(@PathParam("order") String order, @QueryParam("hangs") boolean hangs)
             throws InterruptedException {
         System.getLogger("till").log(System.Logger.Level.INFO, "The charge has begun");
-        TimeUnit.SECONDS.sleep(seconds);
+        if (hangs) {
+            new CountDownLatch(1).await();
+        }
         throw new IllegalStateException("The provider does not reply");
     }
 
