@@ -40,20 +40,19 @@ final class Findings {
     void addWrongCount(int number, BigDecimal growth) {
         String amount = growth.toPlainString();
         String text = "Count " + number + " grew by " + amount + " instead of 1. ";
-        if (growth.signum() == 0) {
-            text += "If the count reads a cached entity, count with a query or in a new transaction. ";
+        if (growth.compareTo(BigDecimal.ONE) > 0) {
+            text += "The effect is repeated. Let it join the method's transaction, send a child key that its receiver"
+                    + " deduplicates, or start it with AfterCommitTasks. Each delivery needs the same key, and a"
+                    + " reconciler must find the effect.";
         } else {
-            text += "If one call should add " + amount
-                    + ", as with an amount or several rows, divide the count by that. ";
+            text += "The effect is lost. Use AfterCommitTasks for work that needs the method's rows. Do not skip work"
+                    + " because of a flag that survives a rollback. A reconciler must repeat the writes that rolled back.";
         }
-        if (growth.abs().compareTo(BigDecimal.ONE) > 0) {
-            text += "Otherwise the effect is repeated. Let it join the method's transaction, send a child key that its"
-                    + " receiver deduplicates, or start it with AfterCommitTasks. Each delivery needs the same key, and"
-                    + " a reconciler must find the effect.";
+        text += " The count itself may be wrong instead: ";
+        if (growth.signum() == 0) {
+            text += "if it reads a cached entity, count with a query or in a new transaction.";
         } else {
-            text += "Otherwise the effect is lost. Use AfterCommitTasks for work that needs the method's rows. Do not"
-                    + " skip work because of a flag that survives a rollback. A reconciler must repeat the writes that"
-                    + " rolled back.";
+            text += "if one call should add " + amount + ", for example to an amount, divide the count by that.";
         }
         texts.putIfAbsent("count " + number, text);
     }

@@ -201,8 +201,42 @@ class EjbProjectTest extends AbstractProjectTest {
                 @IdempotentTest(settings = "idempotent-junit.jpa=eclipselink") class OnEclipseLink extends OnHibernate {}
                 """.formatted(type.equals("JTA") ? "jta" : "entities.getTransaction()"));
 
-        assertFails("OnHibernate", "idempotent-junit.jpa=eclipselink");
+        assertHints("OnHibernate", "idempotent-junit.jpa=eclipselink");
         assertPasses("OnEclipseLink");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ejbs=true       | NumberFormatException          | Integer.parseInt("tea")
+            ejbs=true       | AssertionFailedError           | Assertions.fail(new SecurityException())
+            jpa=eclipselink | IllegalArgumentException       | entities.createQuery("from Absent")
+            list the class  | UnsatisfiedResolutionException | jakarta.enterprise.inject.spi.CDI.current().select(Prices.class).get()
+            """)
+    void hint_leavesTheExceptionToOtherExtensions(String hint, String type, String call) throws IOException {
+        writeUnit("JTA", "");
+        compile("""
+                @Stateless class Till { @Inject Prices prices; }
+                @jakarta.enterprise.context.Dependent class Prices {}
+                class Expecting implements org.junit.jupiter.api.extension.TestExecutionExceptionHandler {
+                    public void handleTestExecutionException(org.junit.jupiter.api.extension.ExtensionContext test, Throwable thrown) {
+                        Assertions.assertEquals("%s", thrown.getClass().getSimpleName());
+                    }
+                }
+                abstract class Throwing { @PersistenceContext(unitName = "shop") EntityManager entities; @Test void run() { %s; } }
+                @org.junit.jupiter.api.extension.ExtendWith(Expecting.class) @IdempotentTest class Expected extends Throwing {}
+                @IdempotentTest class Unexpected extends Throwing {}
+                """.formatted(type, call));
+        moveToJar("shop/Prices.class", "prices.jar");
+
+        assertPasses("Expected");
+        assertHints("Unexpected", hint);
+    }
+
+    private void assertHints(String test, String hint) throws IOException {
+        assertThat(launch("shop." + test).getFailures())
+                .extracting(Failure::getException)
+                .singleElement()
+                .satisfies(failure -> assertThat(failure).hasStackTraceContaining(hint));
     }
 
     private void assertPasses(String test) throws IOException {

@@ -127,6 +127,7 @@ class RetriesTest {
                 () -> call(route, KEY, charges::incrementAndGet),
                 charges::get,
                 "Count 1 grew by",
+                "instead of 1. The effect is repeated.",
                 "divide the count",
                 "child key");
     }

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 
 import jakarta.annotation.Priority;
 import jakarta.decorator.Decorator;
-import jakarta.ejb.EJB;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.NormalScope;
 import jakarta.enterprise.event.Observes;

@@ -68,7 +68,8 @@ public final class IdempotentExtension extends WeldJunit5Extension
         try {
             running(context).ifPresentOrElse(shared -> join(shared, context), () -> startWeld.accept(context));
         } catch (RuntimeException | Error failure) {
-            if (explain(failure, context) instanceof RuntimeException explained) {
+            Optional<TestServer> server = running(context).map(Running::server);
+            if (Limits.explainFailedStart(failure, context, server) instanceof RuntimeException explained) {
                 throw explained;
             }
             throw failure;

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.TestAbortedException;
 
@@ -40,27 +41,61 @@ final class Limits {
             "If your server has EclipseLink, as Payara, GlassFish and Open Liberty do, add" + " the setting \""
                     + KitOptions.JPA + "=eclipselink\", and " + EclipseLinkUnits.ARTIFACT + " in test scope.";
 
+    private static final String QUARKUS = "io.quarkus.runtime.Quarkus";
     private static final int MAX_CAUSES = 50;
     private static final Pattern CLASS_NAME = Pattern.compile("(?:[a-z]\\w*[./])+[A-Z][\\w$]*");
 
     private Limits() {}
 
-    /** Returns a failure that names the limits which may have caused the given one, or else the given failure. */
+    /** Appears in the stack trace of a failure, as a suppressed exception. */
+    private static final class Hint extends Exception {
+        private static final long serialVersionUID = 1;
+
+        Hint(String message) {
+            super(message, null, false, false);
+        }
+    }
+
+    /**
+     * Returns a failure that names the limits which may have caused the given one, or else the given failure. A hint
+     * alone does not replace what the test has thrown, because JUnit or another extension may skip, retry or pass the
+     * test for an exception of that type.
+     */
     static Throwable explain(Throwable failure, ExtensionContext context, Optional<TestServer> server) {
-        List<String> limits = failure instanceof TestAbortedException ? List.of() : limits(failure, context, server);
-        if (limits.isEmpty()) {
+        if (failure instanceof TestAbortedException) {
             return failure;
         }
-        String message = String.join("\n", limits) + "\nThe test failed with " + failure;
+        List<String> limits = limits(failure, context, server);
+        List<String> hints = findHints(failure, context, server, limits);
+        if (limits.isEmpty() && !(failure instanceof ParameterResolutionException)) {
+            hints.forEach(hint -> failure.addSuppressed(new Hint(hint)));
+            return failure;
+        }
+        return wrap(failure, limits, hints);
+    }
+
+    /** JUnit passes a failed start to no exception handler, so the hints can be in the message. */
+    static Throwable explainFailedStart(Throwable failure, ExtensionContext context, Optional<TestServer> server) {
+        if (failure instanceof TestAbortedException) {
+            return failure;
+        }
+        List<String> limits = limits(failure, context, server);
+        return wrap(failure, limits, findHints(failure, context, server, limits));
+    }
+
+    private static Throwable wrap(Throwable failure, List<String> limits, List<String> hints) {
+        List<String> lines = Stream.concat(limits.stream(), hints.stream()).toList();
+        if (lines.isEmpty()) {
+            return failure;
+        }
+        String message = String.join("\n", lines) + "\nThe test failed with " + failure;
         return failure instanceof AssertionError
                 ? new AssertionError(message, failure)
                 : new ExtensionConfigurationException(message, failure);
     }
 
     private static List<String> limits(Throwable failure, ExtensionContext context, Optional<TestServer> server) {
-        List<Throwable> causes = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
-                .toList();
+        List<Throwable> causes = listCauses(failure);
         List<Class<?>> tests = testClasses(context);
         boolean runsEjbs = server.filter(TestServer::runsEjbs).isPresent();
         List<String> limits =
@@ -78,29 +113,49 @@ final class Limits {
                         .anyMatch(field -> has(field, "jakarta.ejb.EJB"))) {
             limits.add("@IdempotentTest leaves the @EJB fields of a test null. " + MissingBeans.NO_EJBS);
         }
-        boolean isPlainAssertion = failure instanceof AssertionError && failure.getCause() == null;
         if (passes(causes, frame -> frame.getClassName().matches("io\\.quarkus\\..*\\.panache\\..*"))) {
             limits.add("@IdempotentTest cannot run Panache, whose methods Quarkus generates. " + USE_QUARKUS_TEST);
-        } else if (limits.isEmpty() && !isPlainAssertion && ProjectClasses.exists("io.quarkus.runtime.Quarkus")) {
+        } else if (limits.isEmpty() && !isPlainAssertion(failure) && ProjectClasses.exists(QUARKUS)) {
             limits.add("@IdempotentTest runs Weld instead of Quarkus, so there are no Quarkus extensions, no"
                     + " application.properties, and no injection without @Inject. Does the test need one of them? "
                     + USE_QUARKUS_TEST);
-        } else if (passes(causes, frame -> frame.getClassName().matches("org\\.hibernate\\.(?!validator).*"))) {
-            limits.add("@IdempotentTest runs JPA on Hibernate. " + USE_ECLIPSELINK);
-        }
-        if (!runsEjbs
-                && !isPlainAssertion
-                && !(failure instanceof ExtensionConfigurationException)
-                && hasEjbsThatNoMessageNames(failure, limits)) {
-            limits.add("@IdempotentTest has left out the project's EJBs. " + MissingBeans.NO_EJBS);
         }
         return limits;
     }
 
+    /** Returns the options of the test that may help, although the failure can have quite another cause. */
+    private static List<String> findHints(
+            Throwable failure, ExtensionContext context, Optional<TestServer> server, List<String> limits) {
+        List<Throwable> causes = listCauses(failure);
+        boolean runsEjbs = server.filter(TestServer::runsEjbs).isPresent();
+        List<String> hints = new ArrayList<>(MissingBeans.explainThoseOfJars(causes, testClasses(context), runsEjbs));
+        hints.removeAll(limits);
+        if (!ProjectClasses.exists(QUARKUS)
+                && passes(causes, frame -> frame.getClassName().matches("org\\.hibernate\\.(?!validator).*"))) {
+            hints.add("@IdempotentTest runs JPA on Hibernate. " + USE_ECLIPSELINK);
+        }
+        if (!runsEjbs
+                && !isPlainAssertion(failure)
+                && !(failure instanceof ExtensionConfigurationException)
+                && hasEjbsThatNoMessageNames(failure, Stream.concat(limits.stream(), hints.stream()))) {
+            hints.add("@IdempotentTest has left out the project's EJBs. " + MissingBeans.NO_EJBS);
+        }
+        return hints;
+    }
+
+    private static List<Throwable> listCauses(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .toList();
+    }
+
+    private static boolean isPlainAssertion(Throwable failure) {
+        return failure instanceof AssertionError && failure.getCause() == null;
+    }
+
     /** A missing EJB can cause any exception, for example if a startup bean would have written the sample data. */
-    private static boolean hasEjbsThatNoMessageNames(Throwable failure, List<String> limits) {
-        return Stream.concat(Stream.of(failure.toString()), limits.stream())
-                        .noneMatch(text -> text.contains(KitOptions.EJBS))
+    private static boolean hasEjbsThatNoMessageNames(Throwable failure, Stream<String> messages) {
+        return Stream.concat(Stream.of(failure.toString()), messages).noneMatch(text -> text.contains(KitOptions.EJBS))
                 && Stream.concat(ProjectClasses.all().stream(), EjbJars.findBeans())
                         .anyMatch(BeanSelection::isEjb);
     }

@@ -8,6 +8,8 @@ import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,6 +29,28 @@ final class MissingBeans {
     private MissingBeans() {}
 
     static List<String> explain(List<Throwable> causes, List<Class<?>> tests, boolean runsEjbs) {
+        return explainEach(causes, tests::stream, type -> reason(type, runsEjbs));
+    }
+
+    /** Also searches the jars that have EJBs, and explains the beans of jars that Weld does not scan. */
+    static List<String> explainThoseOfJars(List<Throwable> causes, List<Class<?>> tests, boolean runsEjbs) {
+        return explainEach(
+                causes,
+                () -> Stream.concat(EjbJars.findBeans(), tests.stream()),
+                type -> reason(type, runsEjbs).or(() -> explainUnscannedJar(type)));
+    }
+
+    private static Optional<String> explainUnscannedJar(Class<?> type) {
+        boolean isBean = !Modifier.isAbstract(type.getModifiers()) && BeanSelection.isAnnotated(type);
+        return isBean && !ProjectClasses.all().contains(type)
+                ? Optional.of("If its jar has no META-INF/beans.xml, list the class in 'include'.")
+                : Optional.empty();
+    }
+
+    private static List<String> explainEach(
+            List<Throwable> causes,
+            Supplier<Stream<Class<?>>> furtherClasses,
+            Function<Class<?>, Optional<String>> reasons) {
         Set<String> names = causes.stream()
                 .flatMap(cause ->
                         UNSATISFIED.matcher(String.valueOf(cause.getMessage())).results())
@@ -35,10 +59,10 @@ final class MissingBeans {
         if (names.isEmpty()) {
             return List.of();
         }
-        return Stream.concat(Stream.concat(ProjectClasses.all().stream(), EjbJars.findBeans()), tests.stream())
+        return Stream.concat(ProjectClasses.all().stream(), furtherClasses.get())
                 .flatMap(MissingBeans::withDependencies)
                 .distinct()
-                .flatMap(type -> reason(type, names, runsEjbs).stream())
+                .flatMap(type -> reason(type, names, reasons).stream())
                 .toList();
     }
 
@@ -54,11 +78,11 @@ final class MissingBeans {
         }
     }
 
-    private static Optional<String> reason(Class<?> type, Set<String> missing, boolean runsEjbs) {
+    private static Optional<String> reason(
+            Class<?> type, Set<String> missing, Function<Class<?>, Optional<String>> reasons) {
         try {
             return ProjectClasses.withSupertypes(type).map(Class::getSimpleName).anyMatch(missing::contains)
-                    ? reason(type, runsEjbs)
-                            .map(why -> "@IdempotentTest has no bean for " + type.getName() + ". " + why)
+                    ? reasons.apply(type).map(why -> "@IdempotentTest has no bean for " + type.getName() + ". " + why)
                     : Optional.empty();
         } catch (LinkageError incomplete) {
             return Optional.empty();
@@ -90,8 +114,7 @@ final class MissingBeans {
                     + " the bean needs more of Quarkus. In that case: " + Limits.USE_QUARKUS_TEST);
         }
         return BeanSelection.isAnnotated(type)
-                ? Optional.of("If its jar has no META-INF/beans.xml, list the class in 'include'.")
-                        .filter(any -> !ProjectClasses.all().contains(type))
+                ? Optional.empty()
                 : Optional.of(
                         "Unlike Quarkus, it does not discover a class by @Singleton or @Path alone. List the class"
                                 + " in 'include'.");
