@@ -95,12 +95,20 @@ final class RunningShop implements AutoCloseable {
         ServerProcess liberty =
                 new OpenLibertyServer("Open Liberty forms", Jdk.from(17), LIBERTY_XML.formatted(pool.urlInXml()));
         WebArchive war = buildWar(FORM_CLASSES);
-        for (String name : List.of("META-INF/persistence.xml", "META-INF/microprofile-config.properties")) {
-            String text = Files.readString(SOURCES.resolve("resources").resolve(name));
-            war.delete("WEB-INF/classes/" + name);
-            war.addAsResource(new StringAsset(text.replace("java:comp/DefaultDataSource", "jdbc/shop")), name);
-        }
+        replace(
+                war,
+                "META-INF/persistence.xml",
+                "<properties>",
+                "<jta-data-source>jdbc/shop</jta-data-source><properties>");
+        replace(war, "META-INF/microprofile-config.properties", "java:comp/DefaultDataSource", "jdbc/shop");
         return new RunningShop(pool, liberty, Deployment.of("shop", war, "checkout.xhtml"));
+    }
+
+    private static void replace(WebArchive war, String resource, String part, String replacement) throws IOException {
+        String text = Files.readString(SOURCES.resolve("resources").resolve(resource));
+        assertThat(text).contains(part);
+        war.delete("WEB-INF/classes/" + resource);
+        war.addAsResource(new StringAsset(text.replace(part, replacement)), resource);
     }
 
     private RunningShop(Pool pool, ServerProcess server, Deployment shop) {
