@@ -115,7 +115,9 @@ public final class GracefulShutdown implements AutoCloseable {
                     Message.SHUTDOWN_TIMED_OUT,
                     "shutdown",
                     "The application stops during calls of " + new TreeSet<>(left) + ". Their keys stay locked until"
-                            + " their leases expire. Raise idempotent.shutdown-timeout above the longest call."));
+                            + " their leases expire. Raise idempotent.shutdown-timeout above the longest call. If Payara"
+                            + " or GlassFish undeploys an EJB during its call, restart that server: it leaves the call's"
+                            + " transaction open, and later calls on that thread can lose their writes."));
         }
     }
 }

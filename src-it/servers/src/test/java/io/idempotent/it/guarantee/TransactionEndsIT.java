@@ -200,7 +200,7 @@ class TransactionEndsIT {
             calls.checkThatLateCallCommitted(CallForm.JDBC);
         }
         if (server.hasJersey()) {
-            // Payara and GlassFish leave the transaction of an undeployed EJB open. This is the manual's remedy.
+            // Payara and GlassFish leave the transaction of an undeployed EJB open. Ending it frees its key.
             calls.tables().endAbandonedTransactions();
         }
         calls.retry();
