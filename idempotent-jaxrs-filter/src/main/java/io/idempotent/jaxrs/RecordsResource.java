@@ -239,8 +239,7 @@ public class RecordsResource {
         String operation = requireText(request, "operation");
         IdempotencyRecords records = lookUpBean(IdempotencyRecords.class);
         // If the operator names no caller, also search under the empty caller name. That finds the header keys of
-        // guests
-        // even if the operation now takes its key from its arguments.
+        // guests even if the operation now takes its key from its arguments.
         List<Optional<String>> callers = text(request, "caller")
                 .map(name -> List.of(Optional.of(name)))
                 .orElse(List.of(Optional.empty(), Optional.of("")));

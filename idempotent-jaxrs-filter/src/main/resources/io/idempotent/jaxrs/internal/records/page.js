@@ -254,7 +254,10 @@ function columns(operation) {
   for (const minute of operation.minutes) {
     const column = all[MINUTES - 1 - now + Math.floor(Date.parse(minute.at) / 60000)];
     if (column) {
-      COUNTS.forEach((part) => (column[part] = minute[part]));
+      // During a rolling upgrade, a node of 1.7.0 may respond, which does not count rejected calls apart.
+      const ran = Math.max(0, minute.calls - minute.duplicates - minute.failures);
+      const counts = { ran, replayed: minute.duplicates, rejected: 0, failed: minute.failures, ...minute };
+      COUNTS.forEach((part) => (column[part] = counts[part]));
     }
   }
   return all;
