@@ -19,6 +19,13 @@
     <dependency>
       <groupId>org.hibernate.orm</groupId>
       <artifactId>hibernate-core</artifactId>
+      <!-- The server has JAXB. -->
+      <exclusions>
+        <exclusion>
+          <groupId>org.glassfish.jaxb</groupId>
+          <artifactId>jaxb-runtime</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
@@ -37,8 +44,8 @@
             <configuration>
               <outputDirectory>${project.build.directory}/libraries</outputDirectory>
               <includeScope>runtime</includeScope>
-              <!-- The server has the Jakarta APIs and JAXB. -->
-              <excludeGroupIds>jakarta,org.glassfish,com.sun,org.eclipse</excludeGroupIds>
+              <!-- The server has the Jakarta APIs. -->
+              <excludeGroupIds>jakarta</excludeGroupIds>
             </configuration>
           </execution>
         </executions>
