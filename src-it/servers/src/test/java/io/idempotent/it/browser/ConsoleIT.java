@@ -240,6 +240,23 @@ class ConsoleIT extends WithBrowser {
         assertThat(readText("#jobs")).contains("1 failed, 1 overdue", "failed · period 10 s", "overdue · period 5 min");
     }
 
+    @Test
+    void countsOfRelease17_areShownDuringARollingUpgrade() {
+        browser.value("""
+                (() => {
+                  const minutes = [{ at: new Date(Date.now() - 60000).toISOString(), calls: 9, duplicates: 3, failures: 1 }];
+                  const send = window.fetch;
+                  window.fetch = async (url, init) => {
+                    const response = await send(url, init);
+                    if (!url.endsWith("/activity")) return response;
+                    return Response.json({ ...(await response.json()), operations: [{ operation: "old", minutes }] });
+                  };
+                })()""");
+
+        browser.await("document.querySelector('#activity tr[data-key=old]')");
+        assertThat(readText("#activity tr[data-key=old]")).endsWith("5\t3\t0\t1");
+    }
+
     private String searchByPart(String part) {
         browser.value("document.querySelector('#part').focus(), document.querySelector('#part').select()");
         browser.type(part);
