@@ -90,6 +90,9 @@ class MetricsIT {
     @Test
     void openLiberty_withItsOwnTagForTheApplication_warnsAndServesCalls() throws IOException {
         String elements = ManualSettings.findBlock("operations/monitoring.md", "xml", "mpMetrics");
+        // A poll before the application's start would register Liberty's own HTTP timer without the application's tag.
+        // Liberty would then fail every later request, so this filter turns that timer off.
+        elements += "<monitor filter='JVM'/>";
         try (ServerProcess server = new OpenLibertyServer("Liberty named metrics", Jdk.from(17), elements)) {
             Deployment shop = Deployment.of("shop", createWar("mp.metrics.appName=store"), Till.READY);
             server.start(Map.of(), List.of(shop));
