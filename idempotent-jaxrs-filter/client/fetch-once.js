@@ -25,6 +25,8 @@ const TRACE_HEADER = /^(traceparent|tracestate|sentry-trace|b3|x-b3-.+|(x-)?(req
 const CSRF_HEADER = /([cx]srf|anti-?forgery|request-?verification)[-_]?(token|header|protection)?$/i;
 const NONCE_HEADER = /^(x-)?((request|client)-?)?nonce$/i;
 const TIME_HEADER = /timestamp(-ms|-utc)?$|^(x-)?((request|client)-?time|sent-at)$/i;
+// Only these headers may have the milliseconds of performance.now(). In others, a small number can be a video's position.
+const CLICK_TIME_HEADER = /^(x-)?(timestamp|(request|client)-?time(stamp)?)$/i;
 // A timestamp may be rounded to seconds, and is taken a moment before its call.
 const CLOCK_SLACK_MILLIS = 2000;
 
@@ -731,33 +733,49 @@ function describeHeaders(headers, settings) {
   return {
     all: JSON.stringify([all, settings]),
     stable: JSON.stringify([stable, settings]),
-    times: new Map(timestamps.map(([name, value]) => [name, parseMillis(String(value))])),
+    times: new Map(timestamps.map(([name, value]) => [name, String(value)])),
     calledAt: Date.now(),
   };
 }
 
 /**
- * Reads a date, or the seconds or milliseconds since 1970. Returns NaN for any other text.
+ * Reads a date with separators, or the seconds or milliseconds since 1970. Returns NaN for any other text.
  *
  * @param {string} text
  */
 function parseMillis(text) {
   const isInSeconds = /^\d{10}(\.\d+)?$/.test(text);
   if (isInSeconds) return Number(text) * 1000;
+  const isInMillis = /^\d{13}(\.\d+)?$/.test(text);
+  if (isInMillis) return Number(text);
   const isDate = Number.isNaN(Number(text)) && /\d{4}/.test(text);
-  return isDate ? Date.parse(text) : Number(text);
+  return isDate ? Date.parse(text) : Number.NaN;
 }
 
 /**
  * Returns whether only CSRF tokens, nonces and the time of the click differ. A timestamp that has moved further than the
- * clock is a part of the order, such as its due date.
+ * clock, or whose change cannot be read, may be a part of the order, such as its due date.
  *
  * @type {(earlier: Transport<unknown>["headers"], later: Transport<unknown>["headers"]) => boolean}
  */
 function areOnlyRenewed(earlier, later) {
   const limit = later.calledAt - earlier.calledAt + CLOCK_SLACK_MILLIS;
-  const moves = [...later.times].map(([name, time]) => Math.abs(time - (earlier.times.get(name) ?? time)));
-  return earlier.stable === later.stable && !moves.some((move) => move > limit);
+  const names = [...earlier.times.keys(), ...later.times.keys()];
+  const changed = names.filter((name) => earlier.times.get(name) !== later.times.get(name));
+  const moves = changed.map((name) => Math.abs(readTime(later, name) - readTime(earlier, name)));
+  return earlier.stable === later.stable && moves.every((move) => move <= limit);
+}
+
+/**
+ * Returns the time of the call if the request lacks this timestamp, because a page may send one only after a login.
+ *
+ * @type {(headers: Transport<unknown>["headers"], name: string) => number}
+ */
+function readTime({ times, calledAt }, name) {
+  const text = times.get(name);
+  if (text === undefined) return calledAt;
+  const millis = parseMillis(text);
+  return Number.isNaN(millis) && CLICK_TIME_HEADER.test(name) ? Number(text) : millis;
 }
 
 /** @param {Blob | Request} source */

@@ -367,8 +367,21 @@ const MEANINGFUL_HEADERS = [
   "X-Payment-Nonce",
 ];
 
+const DUE_DATES = [
+  ["09:00", "17:00", 2],
+  ["09:00", "09:00", 1],
+  ["20270201", "20270202", 2],
+  ["202702010900", "202702011000", 2],
+  ["20270201090000", "20270201091500", 2],
+  ["30", "900", 2],
+  ["now", "2027-02-01", 2],
+  [null, "2027-02-01", 2],
+  ["2027-02-01", null, 2],
+];
+
 const TIME_FORMATS = {
   milliseconds: (time) => String(time),
+  "the page's milliseconds": (time) => String(time - Date.UTC(2026, 11, 31)),
   seconds: (time) => String(time / SECOND),
   "ISO 8601": (time) => new Date(time).toISOString(),
   "HTTP's format": (time) => new Date(time).toUTCString(),
@@ -402,10 +415,11 @@ for (const [library, send] of Object.entries(LIBRARIES)) {
 
   for (const header of CHANGING_HEADERS) {
     test(`${library}: a guest's double click with another ${header} orders once`, async () => {
+      mock.timers.setTime(Date.UTC(2027, 0, 1));
       // The first request logs the guest in, and the new user has no keys yet.
       fetch.mock.mockImplementationOnce((...request) => serve(...request).finally(() => records.clear()));
-      await Promise.all([send("a"), send("a", { [header]: "1" })]);
-      assert.equal(await send("a", { [header]: "2" }), "a");
+      await Promise.all([send("a"), send("a", { [header]: String(Date.now()) })]);
+      assert.equal(await send("a", { [header]: String(Date.now() + 1) }), "a");
       assertOutcome("a", 0);
     });
   }
@@ -428,6 +442,14 @@ for (const [library, send] of Object.entries(LIBRARIES)) {
     test(`${library}: a timestamp in ${format} that names another time reaches the server`, async () => {
       await Promise.all([sendAt(0), sendAt(10 * SECOND), sendAt(-HOUR)]);
       assert.equal(fetch.mock.callCount(), 3);
+    });
+  }
+
+  for (const [first, second, requests] of DUE_DATES) {
+    test(`${library}: the due dates ${first} and ${second} make ${requests} requests`, async () => {
+      const sendDue = (due) => send("a", { "X-CSRF-Token": randomUUID(), ...(due && { "X-Due-Timestamp": due }) });
+      await Promise.all([sendDue(first), sendDue(second)]);
+      assert.equal(fetch.mock.callCount(), requests);
     });
   }
 

@@ -13,8 +13,8 @@ export interface Transport<R> {
     all: string;
     /** Also leaves out CSRF tokens, timestamps and nonces. */
     stable: string;
-    /** Has the milliseconds of each timestamp by the name of its header. */
-    times: Map<string, number>;
+    /** Has the text of each timestamp by the name of its header. */
+    times: Map<string, string>;
     calledAt: number;
   };
   send(header: string, key: string): Promise<Reply<R>>;
