@@ -32,10 +32,13 @@ public final class ClosedJpaGuard {
     private final Supplier<Optional<Transaction>> transactions;
 
     /**
-     * These factories were open during the shutdown. The set is empty until then, because a running application may close
+     * These JTA factories were open during the shutdown. The set is empty until then, because a running application may close
      * a factory that it does not need any more.
      */
     private final Set<Object> watched = new CopyOnWriteArraySet<>();
+
+    /** This flag also covers a resource-local unit, whose transactions the guard cannot check. */
+    private volatile boolean hasSeenFactory;
 
     private ClosedJpaGuard(HibernateFactories factories, Supplier<Optional<Transaction>> transactions) {
         this.factories = factories;
@@ -50,7 +53,12 @@ public final class ClosedJpaGuard {
 
     /** Watches the factories that are open now. The shutdown calls this method before the runtime closes them. */
     public void watchFactories() {
-        watched.addAll(factories.findOpen());
+        for (Object factory : factories.findOpen()) {
+            hasSeenFactory = true;
+            if (HibernateFactories.mayUseJta(factory)) {
+                watched.add(factory);
+            }
+        }
     }
 
     /** Returns whether the runtime fires an event for each transaction that begins inside an idempotent method. */
@@ -63,7 +71,7 @@ public final class ClosedJpaGuard {
      * its transaction any more, but its caller can still get a result.
      */
     void warnOfUnguardedCalls(List<String> operations) {
-        if (!operations.isEmpty() && !watched.isEmpty() && !canSeeInnerTransactions()) {
+        if (!operations.isEmpty() && hasSeenFactory && !canSeeInnerTransactions()) {
             Warnings.log(new Problem(
                     Message.INNER_TRANSACTIONS_UNGUARDED,
                     "shutdown",

@@ -56,7 +56,7 @@ public final class HibernateFactories {
         }
         return Optional.of(new HibernateFactories(() -> registries.stream()
                 .flatMap(byId -> byId.values().stream())
-                .filter(factory -> mayUseJta(factory) && mayBelongTo(modules, factory))
+                .filter(factory -> mayBelongTo(modules, factory))
                 .toList()));
     }
 
@@ -87,8 +87,12 @@ public final class HibernateFactories {
         }
     }
 
-    /** Returns false for a resource-local unit. No JTA commit flushes it, so the application may close it at any time. */
-    private static boolean mayUseJta(Object factory) {
+    /** Returns false for a resource-local unit. No JTA commit flushes it, so closing it harms no such commit. */
+    public static boolean mayUseJta(Object factory) {
+        // Quarkus runs its units in JTA, and a native image would not allow the following reflection.
+        if (Quarkus.hasHibernate()) {
+            return true;
+        }
         try {
             Object services = Product.call(factory, "getServiceRegistry");
             Class<?> role =

@@ -25,7 +25,7 @@ class HibernateFactoriesTest {
 
     @ParameterizedTest
     @CsvSource({"jta, true", "jdbc, false"})
-    void factory_isWatchedOnlyIfItUsesJta(String coordinator, boolean isWatched) {
+    void openFactory_isFound_withItsKindOfTransaction(String coordinator, boolean usesJta) {
         Configuration unit = new Configuration()
                 .addAnnotatedClass(Import.class)
                 .setProperty("hibernate.connection.url", "jdbc:h2:mem:")
@@ -34,7 +34,8 @@ class HibernateFactoriesTest {
         HibernateFactories factories = HibernateFactories.of(List.of(getClass().getClassLoader()), type -> List.of())
                 .orElseThrow();
         try (SessionFactory factory = unit.buildSessionFactory()) {
-            assertThat(factories.findOpen().contains(factory)).isEqualTo(isWatched);
+            assertThat(factories.findOpen().contains(factory)).isTrue();
+            assertThat(HibernateFactories.mayUseJta(factory)).isEqualTo(usesJta);
         }
     }
 }
