@@ -131,7 +131,13 @@ record ProviderCode(CallGraph code) {
     boolean mayReachJpa() {
         return !code.unknown.isEmpty()
                 || calls("java.util.function\\..*|.*#(invoke|newInstance)")
+                || code.fields.stream().anyMatch(ProviderCode::holdsFunction)
                 || code.platform.stream().anyMatch(used -> !used.owner().matches(PURE + "|" + HOLDER));
+    }
+
+    /** The call of such a function is invisible if the JDK makes it, as in {@code computeIfAbsent}. */
+    private static boolean holdsFunction(Field field) {
+        return field.getGenericType().getTypeName().contains("java.util.function.");
     }
 
     private boolean isShared(Field field) {
