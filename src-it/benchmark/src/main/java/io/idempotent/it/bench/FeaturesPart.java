@@ -9,7 +9,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -17,12 +17,10 @@ import java.util.stream.Stream;
 import io.idempotent.it.PayaraMicro;
 import io.idempotent.it.bench.war.OrderApplication;
 import io.idempotent.it.bench.war.PurchaseResource;
-import io.idempotent.testing.Jars;
 import io.idempotent.testing.Release;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * Measures what the guard for Hibernate and MicroProfile Metrics cost a request, and compares the jars with those of the
@@ -31,7 +29,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 final class FeaturesPart implements Part {
     private static final String PREVIOUS_RELEASE = "1.7.0";
     private static final String PLAIN = "plain";
-    private static final Duration WARM_UP = Duration.ofSeconds(150);
+    private static final Duration WARM_UP = Duration.ofSeconds(360);
     private static final Duration ALL_ROUNDS = Duration.ofSeconds(120);
     private static final Duration SLICE = Duration.ofMillis(100);
 
@@ -74,16 +72,14 @@ final class FeaturesPart implements Part {
                             "with MicroProfile Metrics",
                             own,
                             "idempotent.microprofile-metrics.enabled=true"),
-                    new Variant("previous", "with the jars of " + PREVIOUS_RELEASE, previous, ""));
+                    new Variant("previous", "with the jars of " + PREVIOUS_RELEASE, previous, ""),
+                    // This copy shows how far two equal WARs differ.
+                    new Variant("control", "control: another WAR without either", own, ""));
         }
     }
 
     private static PayaraMicro start(Path directory, List<String> pool, List<Variant> variants) throws IOException {
-        List<String> switches = new ArrayList<>(List.of(
-                "--addlibs",
-                Jars.jarOf(PGSimpleDataSource.class).toString(),
-                "--postbootcommandfile",
-                Files.write(directory.resolve("postgresql.txt"), pool).toString()));
+        Map<String, WebArchive> wars = new LinkedHashMap<>();
         for (Variant variant : variants) {
             WebArchive archive = TestArchives.war(
                             variant.libraries(),
@@ -92,15 +88,12 @@ final class FeaturesPart implements Part {
                             variant.setting())
                     .addPackage(OrderApplication.class.getPackage())
                     .deleteClass(PurchaseResource.class);
-            Path war = TestArchives.write(archive, directory.resolve(variant.contextRoot() + ".war"));
-            switches.addAll(List.of("--deploy", war.toString()));
+            wars.put(variant.contextRoot(), archive);
         }
-        return PayaraMicro.startForBenchmark(
-                directory, switches, variants.get(0).orders(), Map.of());
+        return ServerPart.deploy(directory, pool, wars);
     }
 
     private static HttpRival connect(PayaraMicro server, Variant variant, LedgerCounters counters) {
-        server.await(variant.orders());
         Endpoint orders =
                 new Endpoint(server.address().resolve(variant.orders() + "/header"), OrderBodies.withLines(0));
         return new HttpRival(variant.label(), counters, orders::post);

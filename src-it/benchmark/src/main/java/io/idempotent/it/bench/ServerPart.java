@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -102,28 +103,30 @@ final class ServerPart implements Part {
 
     /** Deploys the application three times: without Redisson, with it, and with the distant database. */
     private static PayaraMicro start(Path directory, List<String> pool, RedisUnderTest redis) throws IOException {
-        WebArchive withoutRedis = pack(Libraries.own(), LOCAL_DATASOURCE, "");
-        WebArchive distant = pack(Libraries.own(), DISTANT_DATASOURCE, "");
-        WebArchive withRedis =
-                pack(Libraries.ownAndRedisson(), LOCAL_DATASOURCE, "idempotent.redis.address=" + redis.address());
-        List<String> switches = List.of(
+        Map<String, WebArchive> wars = new LinkedHashMap<>();
+        wars.put(OrderRequests.SQL, pack(Libraries.own(), LOCAL_DATASOURCE, ""));
+        wars.put(OrderRequests.DISTANT, pack(Libraries.own(), DISTANT_DATASOURCE, ""));
+        wars.put(
+                OrderRequests.REDIS,
+                pack(Libraries.ownAndRedisson(), LOCAL_DATASOURCE, "idempotent.redis.address=" + redis.address()));
+        return deploy(directory, pool, wars);
+    }
+
+    /** Starts a server with these WARs, which are listed by their context roots, and waits until each responds. */
+    static PayaraMicro deploy(Path directory, List<String> pool, Map<String, WebArchive> wars) throws IOException {
+        List<String> switches = new ArrayList<>(List.of(
                 "--addlibs",
                 Jars.jarOf(PGSimpleDataSource.class).toString(),
                 "--postbootcommandfile",
-                Files.write(directory.resolve("postgresql.txt"), pool).toString(),
-                "--deploy",
-                TestArchives.write(withoutRedis, directory.resolve(OrderRequests.SQL + ".war"))
-                        .toString(),
-                "--deploy",
-                TestArchives.write(distant, directory.resolve(OrderRequests.DISTANT + ".war"))
-                        .toString(),
-                "--deploy",
-                TestArchives.write(withRedis, directory.resolve(OrderRequests.REDIS + ".war"))
-                        .toString());
-        PayaraMicro server =
-                PayaraMicro.startForBenchmark(directory, switches, OrderRequests.SQL + "/api/orders", Map.of());
-        server.await(OrderRequests.REDIS + "/api/orders");
-        server.await(OrderRequests.DISTANT + "/api/orders");
+                Files.write(directory.resolve("postgresql.txt"), pool).toString()));
+        List<String> readyPaths = new ArrayList<>();
+        for (Map.Entry<String, WebArchive> war : wars.entrySet()) {
+            Path file = TestArchives.write(war.getValue(), directory.resolve(war.getKey() + ".war"));
+            switches.addAll(List.of("--deploy", file.toString()));
+            readyPaths.add(war.getKey() + "/api/orders");
+        }
+        PayaraMicro server = PayaraMicro.startForBenchmark(directory, switches, readyPaths.get(0), Map.of());
+        readyPaths.forEach(server::await);
         return server;
     }
 
