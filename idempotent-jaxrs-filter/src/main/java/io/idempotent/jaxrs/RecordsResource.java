@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
@@ -43,6 +44,7 @@ import io.idempotent.PeriodicJob;
 import io.idempotent.Refusal;
 import io.idempotent.ResultNotStorableException;
 import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.bridge.CallCounts;
 import io.idempotent.internal.bridge.ConsoleData;
 import io.idempotent.internal.bridge.RecordDetails;
 import io.idempotent.jaxrs.internal.problem.ProblemDocument;
@@ -113,10 +115,20 @@ public class RecordsResource {
             case "" -> respond(() -> list(state == null ? "in-doubt" : state, most));
             case "jobs" -> respond(() -> listJobs(count(most)));
             case "activity" ->
-                respond(() ->
-                        RecordsJson.of(lookUpBean(Monitoring.class), console().countLastHour(), CLOCK.instant()));
+                respond(() -> RecordsJson.of(lookUpBean(Monitoring.class), countLastHour(), CLOCK.instant()));
             default -> respond(() -> readDetails(below(path)));
         };
+    }
+
+    /** If the application has replaced the {@link Monitoring} bean, the console shows that bean's counts. */
+    private static List<CallCounts> countLastHour() {
+        boolean isReplaced = CDI.current().getBeanContainer().getBeans(Monitoring.class).stream()
+                .anyMatch(Bean::isAlternative);
+        return isReplaced
+                ? lookUpBean(Monitoring.class).lastHour().stream()
+                        .map(CallCounts::of)
+                        .toList()
+                : console().countLastHour();
     }
 
     private static JsonObject listJobs(int most) {

@@ -12,4 +12,10 @@ import io.idempotent.spi.Monitoring;
  * @param rejected the calls that did not run, and got an error
  * @param failed the calls whose method ran and failed, or may have failed
  */
-public record CallCounts(Monitoring.Minute minute, int ran, int replayed, int rejected, int failed) {}
+public record CallCounts(Monitoring.Minute minute, int ran, int replayed, int rejected, int failed) {
+    /** Divides a minute whose outcomes are unknown. Its rejected calls stay among the duplicates and failures. */
+    public static CallCounts of(Monitoring.Minute minute) {
+        int ran = Math.max(0, minute.calls() - minute.duplicates() - minute.failures());
+        return new CallCounts(minute, ran, minute.duplicates(), 0, minute.failures());
+    }
+}

@@ -6,10 +6,13 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
+import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Alternative;
 import jakarta.enterprise.inject.Produces;
 
 import io.idempotent.internal.store.memory.MemoryStore;
@@ -18,6 +21,7 @@ import io.idempotent.jaxrs.fixtures.DoubtDesk;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.spi.IdempotencyStore;
+import io.idempotent.spi.Monitoring;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +43,34 @@ public class CustomStoreConsoleTest {
                     method.getName().equals("completesInTransaction") ? true : method.invoke(memory, arguments);
             return (IdempotencyStore) Proxy.newProxyInstance(
                     getClass().getClassLoader(), new Class<?>[] {IdempotencyStore.class}, handler);
+        }
+    }
+
+    @Alternative
+    @Priority(1)
+    @ApplicationScoped
+    public static class OwnMonitoring implements Monitoring {
+        @Override
+        public Map<String, State> stores() {
+            return Map.of("custom", State.UP);
+        }
+
+        @Override
+        public List<InDoubt> inDoubt() {
+            return List.of();
+        }
+
+        @Override
+        public List<Minute> lastHour() {
+            return List.of(new Minute("own", Instant.EPOCH, 9, 3, 1));
+        }
+    }
+
+    @Test
+    void activity_hasTheCountsOfAnAlternativeMonitoringBean() throws Exception {
+        Map<String, String> settings = Map.of("tests.monitoring", "true", "idempotent.http.operators-role", "operator");
+        try (RunningServer server = RunningServer.with(settings, RecordsResource.class, TestLogin.class)) {
+            assertThat(get(server, "/activity", 200)).contains("\"calls\":9,\"duplicates\":3,\"failures\":1,\"ran\":5");
         }
     }
 

@@ -40,6 +40,11 @@ async function ask(path, body, timeoutMillis = TIMEOUT_MILLIS) {
   if (response.ok) {
     return response.json();
   }
+  if (response.status === 404 && path !== "/activity") {
+    // Both a caller without the role and an unknown path get 404. Every console has this path, so it tests the login.
+    await ask("/activity");
+    throw new Rejected("The node that responded does not know this request. Try again when all nodes are upgraded.");
+  }
   if (response.type === "opaqueredirect" || [401, 403, 404].includes(response.status)) {
     throw new Rejected("You are no longer logged in as an operator. Log in again, then reload this page.");
   }

@@ -257,6 +257,23 @@ class ConsoleIT extends WithBrowser {
         assertThat(readText("#activity tr[data-key=old]")).endsWith("5\t3\t0\t1");
     }
 
+    @Test
+    void status404_asksForALogin_onlyIfOtherRequestsGetItToo() {
+        respondWith404To("/search-by-part");
+        assertThat(searchByPart("A-1")).contains("when all nodes are upgraded").doesNotContain("Log in again");
+
+        respondWith404To("/activity");
+        assertThat(searchByPart("A-1")).contains("Log in again");
+    }
+
+    private void respondWith404To(String path) {
+        browser.value("""
+                (() => {
+                  const send = window.fetch;
+                  window.fetch = async (url, init) => url.endsWith("%s") ? new Response("", { status: 404 }) : send(url, init);
+                })()""".formatted(path));
+    }
+
     private String searchByPart(String part) {
         browser.value("document.querySelector('#part').focus(), document.querySelector('#part').select()");
         browser.type(part);
