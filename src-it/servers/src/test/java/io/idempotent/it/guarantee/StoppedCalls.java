@@ -108,8 +108,6 @@ record StoppedCalls(
 
     /** Retries the calls in the new deployment. A call that has failed may hold its key until its lease expires. */
     void retry() throws SQLException {
-        // A redeployment can take 30 seconds, after which Payara closes the idle connection, even under a new request.
-        http.reconnect();
         for (Map.Entry<String, CallForm> call : listCalls().entrySet()) {
             if (commitsWithRecord(call.getValue())) {
                 String name = call.getKey();

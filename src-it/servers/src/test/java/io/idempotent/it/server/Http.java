@@ -46,11 +46,6 @@ public final class Http {
         return api.resolve(path);
     }
 
-    /** Makes this thread's next request open a new connection. */
-    public void reconnect() {
-        client.remove();
-    }
-
     public HttpResponse<byte[]> call(String path) {
         return send(request(path).POST(BodyPublishers.noBody()));
     }
