@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -28,15 +29,17 @@ import io.idempotent.testing.Page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A real Prometheus on loopback, with the manual's configuration and alerts. Only their times are shortened;
- * {@code .ci/alerts-test.yml} tests the real times.
+ * A real Prometheus on loopback. The times of its alerts are shortened; {@code .ci/alerts-test.yml} tests the real times.
  */
 final class Prometheus implements AutoCloseable {
+    static final String FIRING = "ALERTS{alertstate='firing'}";
+    static final Duration LIMIT = Duration.ofMinutes(3);
+
     private final ChildProcess process;
     private final Http api;
 
-    Prometheus(URI firstNode, URI secondNode) throws IOException {
-        Path directory = BuildOutputs.newDirectory("prometheus");
+    /** Starts a Prometheus with the manual's configuration and alerts. */
+    static Prometheus startAsInManual(URI firstNode, URI secondNode) throws IOException {
         String targets = "targets: ['%s', '%s']".formatted(firstNode.getAuthority(), secondNode.getAuthority());
         String configuration = Page.of("operations/monitoring.md")
                 .blocks("yaml")
@@ -44,8 +47,14 @@ final class Prometheus implements AutoCloseable {
                 .replaceAll("targets: .*", targets)
                 .replace("15s", "2s");
         assertThat(configuration).contains(targets);
+        return new Prometheus(configuration, Page.source("docs/alerts.yml"));
+    }
+
+    /** Starts a Prometheus, whose configuration finds the rules in {@code alerts.yml}. */
+    Prometheus(String configuration, String rules) throws IOException {
+        Path directory = BuildOutputs.newDirectory("prometheus");
         Files.writeString(directory.resolve("prometheus.yml"), configuration);
-        Files.writeString(directory.resolve("alerts.yml"), shorten(Page.source("docs/alerts.yml")));
+        Files.writeString(directory.resolve("alerts.yml"), shorten(rules));
 
         String address = Loopback.HOST + ":" + Loopback.freePort();
         ProcessBuilder program = new ProcessBuilder(
@@ -72,6 +81,30 @@ final class Prometheus implements AutoCloseable {
                 .matcher(rules)
                 .replaceAll(minutes -> 4 * Integer.parseInt(minutes.group(1)) + "s")
                 .replaceAll("> 3\\d+", "> 10");
+    }
+
+    /** Waits until these alerts fire, and no others. They must be in alphabetical order. */
+    void awaitOnly(String... alerts) {
+        await(FIRING, () -> labels(FIRING, "alertname").stream().sorted().toList(), List.of(alerts));
+    }
+
+    void awaitValues(String query, Double... values) {
+        await(query, () -> values(query), List.of(values));
+    }
+
+    /** Waits until the query of each panel has a number. */
+    void awaitData(Panels panels) {
+        panels.queries()
+                .forEach((title, query) -> assertThat(Eventually.becomesTrue(
+                                LIMIT, () -> values(query).stream().anyMatch(Double::isFinite)))
+                        .as("the panel '%s' has data", title)
+                        .isTrue());
+    }
+
+    private static <T> void await(String query, Supplier<T> result, T expected) {
+        assertThat(Eventually.becomesTrue(LIMIT, () -> result.get().equals(expected)))
+                .withFailMessage(() -> query + " is " + result.get() + ", and not " + expected)
+                .isTrue();
     }
 
     /** Returns the current value of each series that a query finds. */
