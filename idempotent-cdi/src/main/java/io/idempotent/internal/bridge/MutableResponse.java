@@ -2,7 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.bridge;
 
-import java.util.function.Supplier;
+import java.util.List;
 
 /**
  * The response to a method's result that can still change while the transaction commits. For example, JPA assigns ids,
@@ -20,8 +20,24 @@ public interface MutableResponse {
         UNREADABLE
     }
 
-    /** Returns a check whether the result has come to give another response. It must be called after the result is stored. */
-    Supplier<Change> watchForChange();
+    /** The state of the result's fields at the time at which it was stored. */
+    interface Snapshot {
+        /** Returns whether a field has changed since. This method calls no getter. */
+        boolean hasChanged();
+
+        /** Returns the objects of EclipseLink that the result holds, such as its lazy relations. */
+        List<?> findObjectsOfEclipseLink();
+
+        /**
+         * Serializes the changed result again, if that is safe, and compares it with the stored response.
+         *
+         * @param isFlushBlocked whether EclipseLink cannot flush again if a getter runs a query
+         */
+        Change compare(boolean isFlushBlocked);
+    }
+
+    /** Remembers the state of the result. It must be called after the result is stored. */
+    Snapshot takeSnapshot();
 
     /** Makes duplicates wait for the response that is sent. It must be called before the result is stored. */
     void awaitSentResponse();

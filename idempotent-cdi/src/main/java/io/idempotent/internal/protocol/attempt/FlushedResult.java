@@ -8,14 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.Supplier;
 
 import io.idempotent.internal.bridge.MutableResponse;
 import io.idempotent.internal.bridge.MutableResponse.Change;
+import io.idempotent.internal.bridge.MutableResponse.Snapshot;
 import io.idempotent.internal.protocol.state.ResultState.StoreEntry;
 import io.idempotent.internal.protocol.state.Transaction;
 import io.idempotent.internal.protocol.store.CustomStore;
 import io.idempotent.internal.protocol.store.DatabaseStore;
+import io.idempotent.internal.support.platform.EclipseLinkFlush;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
@@ -59,16 +60,22 @@ final class FlushedResult {
     void storeBeforeCommit(Transaction transaction) {
         if (response.isPresent()) {
             Optional<Completion> written = attempt.completion();
-            Supplier<Change> change = response.get().watchForChange();
+            Snapshot stored = response.get().takeSnapshot();
             transaction.beforeCommit(() -> {
                 // An interceptor may have run the method again, which has then written another outcome.
-                if (attempt.completion().equals(written)) {
-                    storeOrWarn(change.get());
+                if (attempt.completion().equals(written) && stored.hasChanged()) {
+                    storeWithoutSecondFlush(transaction, stored);
                 }
             });
         } else if (attempt.outcomes().holdEntities()) {
             Object snapshot = copyCollection(result);
             transaction.beforeCommit(() -> storeAgain(snapshot));
+        }
+    }
+
+    private void storeWithoutSecondFlush(Transaction transaction, Snapshot stored) {
+        try (EclipseLinkFlush flush = EclipseLinkFlush.block(transaction.key(), stored.findObjectsOfEclipseLink())) {
+            storeOrWarn(stored.compare(flush.isBlocked()));
         }
     }
 

@@ -62,6 +62,11 @@ public interface Transaction {
         beforeCommit(listener);
     }
 
+    /** Returns the object by which the runtime identifies the transaction. */
+    default Object key() {
+        return this;
+    }
+
     /**
      * Attaches an object to the transaction.
      *

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.support.platform;
 
-import java.lang.reflect.Field;
 import java.util.List;
 
 /**
@@ -15,7 +14,6 @@ import java.util.List;
  */
 public final class HibernateSessions {
     private static final String NARAYANA = "com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionImple";
-    private static final String PAYARA = "com.sun.enterprise.transaction.JavaEETransactionImpl";
     private static final String CALLBACK =
             "org.hibernate.resource.transaction.backend.jta.internal.synchronization.RegisteredSynchronization";
     private static final String CONSEQUENCE = "a call that outlasts a shutdown rolls back even if it uses only JDBC";
@@ -37,7 +35,7 @@ public final class HibernateSessions {
      * @param transactionKey the object by which the transaction registry identifies the transaction
      */
     public static boolean mayHaveJoined(Object transactionKey) {
-        if (transactionKey.getClass().getName().equals(PAYARA)) {
+        if (PayaraCallbacks.isOfPayara(transactionKey)) {
             return mayHaveJoinedOnPayara(transactionKey);
         }
         boolean hasPlainNarayana = Quarkus.hasHibernate() || Helidon.hasHibernateWithJta();
@@ -57,30 +55,13 @@ public final class HibernateSessions {
         }
     }
 
-    /** A transaction with XA has handed its callbacks to another transaction manager. */
     private static boolean mayHaveJoinedOnPayara(Object transaction) {
-        try {
-            Object holder = transaction;
-            if (!(Boolean) Product.call(transaction, "isLocalTx")) {
-                Object xaState = read(read(transaction, "jtsTx"), "tranState");
-                holder = read(xaState, "syncImpl");
-            }
-            return listsSession(holder, "syncs") || listsSession(holder, "interposedSyncs");
-        } catch (ReflectiveOperationException | RuntimeException otherVersion) {
-            new Product("Payara", CONSEQUENCE).warnOfMissing("readable callbacks in " + PAYARA);
-            return true;
-        }
+        return PayaraCallbacks.list(transaction, CONSEQUENCE)
+                .map(callbacks -> callbacks.stream().anyMatch(HibernateSessions::isOfHibernate))
+                .orElse(true);
     }
 
-    private static boolean listsSession(Object holder, String fieldName) throws ReflectiveOperationException {
-        List<?> callbacks = (List<?>) read(holder, fieldName);
-        return callbacks.stream()
-                .anyMatch(callback -> callback.getClass().getName().startsWith("org.hibernate."));
-    }
-
-    private static Object read(Object owner, String fieldName) throws ReflectiveOperationException {
-        Field field = owner.getClass().getDeclaredField(fieldName);
-        field.setAccessible(true);
-        return field.get(owner);
+    private static boolean isOfHibernate(Object callback) {
+        return callback.getClass().getName().startsWith("org.hibernate.");
     }
 }

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.support.platform;
 
+import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -70,6 +71,25 @@ public record Product(String name, String consequence) {
     /** Calls a public method without parameters. */
     static Object call(Object target, String method) throws ReflectiveOperationException {
         return target.getClass().getMethod(method).invoke(target);
+    }
+
+    /** Reads a field of any visibility. */
+    static Object read(Object owner, String field) throws ReflectiveOperationException {
+        return findField(owner.getClass(), field).get(owner);
+    }
+
+    /** Returns an accessible field of the class, or of a superclass. */
+    static Field findField(Class<?> type, String name) throws NoSuchFieldException {
+        try {
+            Field field = type.getDeclaredField(name);
+            field.setAccessible(true);
+            return field;
+        } catch (NoSuchFieldException notHere) {
+            if (type.getSuperclass() == null) {
+                throw notHere;
+            }
+            return findField(type.getSuperclass(), name);
+        }
     }
 
     /** Returns the class, unless it or one of its supertypes is missing. */

@@ -67,13 +67,22 @@ public final class FieldSnapshot {
      * Returns the classes of the entities and embeddables below the root, if the result contains an object of EclipseLink.
      * Unlike {@link EntityGraph}, the snapshot has also met those in a lazy relation.
      */
-    public Stream<Class<?>> findClassesManagedByEclipseLink() {
-        List<Class<?>> classes =
-                seen.stream().<Class<?>>map(Object::getClass).distinct().toList();
-        if (classes.stream().noneMatch(Runtimes::isOfEclipseLink)) {
-            return Stream.empty();
+    public List<Class<?>> findClassesManagedByEclipseLink() {
+        if (findObjectsOfEclipseLink().isEmpty()) {
+            return List.of();
         }
-        return classes.stream().filter(type -> EntityGraph.isJpaEntity(type) || isEmbeddable(type));
+        return seen.stream()
+                .<Class<?>>map(Object::getClass)
+                .distinct()
+                .filter(type -> EntityGraph.isJpaEntity(type) || isEmbeddable(type))
+                .toList();
+    }
+
+    /** Returns the objects of EclipseLink below the root, such as its lazy relations. */
+    public List<?> findObjectsOfEclipseLink() {
+        return seen.stream()
+                .filter(part -> Runtimes.isOfEclipseLink(part.getClass()))
+                .toList();
     }
 
     private static boolean isEmbeddable(Class<?> type) {

@@ -3,12 +3,12 @@
 package io.idempotent.jaxrs.internal.replay;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 import jakarta.ws.rs.container.AsyncResponse;
 
@@ -44,19 +44,34 @@ record RequestFormat(FirstRequest first, ResultRenderer format, ResponsePath pat
     }
 
     private record ResponseTo(Object result, FirstRequest first) implements MutableResponse {
-        /**
-         * Calls the getters again only if a field has changed. A getter that runs a query has already made JPA flush,
-         * and must not run during the commit, because EclipseLink would then write its changes twice.
-         */
         @Override
-        public Supplier<Change> watchForChange() {
+        public Snapshot takeSnapshot() {
             FieldSnapshot fields = new FieldSnapshot(Objects.requireNonNull(ResponsePath.entity(result)));
-            return () -> fields.hasChanged() ? first.compareWithDraft(result, fields) : Change.NONE;
+            return new StoredResult(result, fields, first);
         }
 
         @Override
         public void awaitSentResponse() {
             first.distrustDraft();
+        }
+    }
+
+    private record StoredResult(Object result, FieldSnapshot fields, FirstRequest first)
+            implements MutableResponse.Snapshot {
+        @Override
+        public boolean hasChanged() {
+            return fields.hasChanged();
+        }
+
+        @Override
+        public List<?> findObjectsOfEclipseLink() {
+            return fields.findObjectsOfEclipseLink();
+        }
+
+        @Override
+        public MutableResponse.Change compare(boolean isFlushBlocked) {
+            return first.compareWithDraft(
+                    result, isFlushBlocked ? List.of() : fields.findClassesManagedByEclipseLink());
         }
     }
 

@@ -74,7 +74,9 @@ record CommitEndings(Http http, String resource, CartTables tables, int connecti
         for (int request = 0; request < 2; request++) {
             String response =
                     send(Endpoint.HEADER_KEY, Ending.STATIC_GETTER, name, name).join();
-            softly.assertThat(response).as(description).contains("\"fees\":[{\"tax\":19}]", "\"version\":2");
+            softly.assertThat(response)
+                    .as(description)
+                    .contains("\"tax\":19", "\"text\":\"100 cents\"", "\"version\":2");
         }
         softly.assertThat(server.log().substring(earlierLog)).as(description).doesNotContain("IDEMPOTENT-487");
     }
@@ -88,6 +90,15 @@ record CommitEndings(Http http, String resource, CartTables tables, int connecti
         softly.assertThat(tables.countItems(name + "-1"))
                 .as(description + ": items")
                 .isOne();
+    }
+
+    void returnMergedCart() throws SQLException {
+        String name = prepareName();
+        String description = describe(Endpoint.HEADER_KEY, Ending.MERGED_CART);
+        String response =
+                send(Endpoint.HEADER_KEY, Ending.MERGED_CART, name, name).join();
+        softly.assertThat(response).as(description).startsWith("200").contains("\"count\":1");
+        softly.assertThat(tables.countCarts(name)).as(description + ": carts").isOne();
     }
 
     /** Stops at the first lost task, because an exhausted pool makes every later case wait for its timeout. */

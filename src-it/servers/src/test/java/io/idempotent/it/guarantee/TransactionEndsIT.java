@@ -155,6 +155,11 @@ class TransactionEndsIT {
             for (Pool pool : smallPools) {
                 endCommits(server, new Http(server.address(wars.get(pool))), pool);
             }
+            if (!hasHibernate(server)) {
+                softly.assertThat(server.log().contains("IDEMPOTENT-487"))
+                        .as("the warning that a result of EclipseLink could not be stored again")
+                        .isFalse();
+            }
             Http http = new Http(server.address(wars.get(lasting)));
             // WildFly waits for every running EJB before it closes JPA, so no other call would be late.
             List<CallForm> forms = server instanceof WildFlyServer ? WITHOUT_EJB : List.of(CallForm.values());
@@ -185,6 +190,11 @@ class TransactionEndsIT {
         endings.returnStaticGetter(server);
         endings.failFlushes();
         endings.returnQueryingGetter();
+        endings.returnMergedCart();
+        endings.softly()
+                .assertThat(server.log().contains("A query has missed an item"))
+                .as("a getter's query misses the flushed item")
+                .isFalse();
         endings.runTasksOnBusyPool();
     }
 
@@ -195,7 +205,7 @@ class TransactionEndsIT {
         calls.checkRecords(/* isInnerGuarded= */ false);
         softly.assertThat(server.log().contains("IDEMPOTENT-840"))
                 .as("the warning of unguarded transactions, which only Hibernate needs")
-                .isEqualTo(server.log().contains("Hibernate ORM core version"));
+                .isEqualTo(hasHibernate(server));
         if (server instanceof PayaraAutodeployServer) {
             calls.checkThatLateCallCommitted(CallForm.JDBC);
         }
@@ -204,6 +214,10 @@ class TransactionEndsIT {
             calls.tables().endAbandonedTransactions();
         }
         calls.retry();
+    }
+
+    private static boolean hasHibernate(ServerProcess server) {
+        return server.log().contains("Hibernate ORM core version");
     }
 
     private void terminate(ServerProcess server, StoppedCalls calls) throws Exception {

@@ -3,6 +3,7 @@
 package io.idempotent.it.scenarios.tasks.ends;
 
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 
 import jakarta.persistence.Embeddable;
 
@@ -11,9 +12,16 @@ import jakarta.persistence.Embeddable;
 public class CartFee {
     private static final AtomicInteger TAX_PERCENT = new AtomicInteger(19);
 
+    private static final IntFunction<String> MONEY = amount -> amount + " cents";
+
     private int cents = 100;
 
     public int getTax() {
         return cents * TAX_PERCENT.get() / 100;
+    }
+
+    /** No analysis of this getter can rule out that its function runs a query. */
+    public String getText() {
+        return MONEY.apply(cents);
     }
 }

@@ -65,6 +65,11 @@ public class Carts {
                 cart.getItems().add(new CartItem(cart));
                 yield cart;
             }
+            case MERGED_CART -> {
+                Cart cart = new Cart(name, 1);
+                cart.getItems().add(new CartItem(cart));
+                yield entities.merge(cart);
+            }
             case STATIC_GETTER -> {
                 Cart cart = entities.find(Cart.class, name + "-1");
                 cart.getFees().add(new CartFee());
@@ -116,9 +121,14 @@ public class Carts {
         });
     }
 
+    /** Counts the items of a cart that has one. A query on a second connection would miss it during the commit. */
     public long countItems(Cart cart) {
-        return entities.createQuery("SELECT COUNT(i) FROM CartItem i WHERE i.cart = :cart", Long.class)
+        long count = entities.createQuery("SELECT COUNT(i) FROM CartItem i WHERE i.cart = :cart", Long.class)
                 .setParameter("cart", cart)
                 .getSingleResult();
+        if (count == 0) {
+            System.getLogger("carts").log(System.Logger.Level.WARNING, "A query has missed an item");
+        }
+        return count;
     }
 }

@@ -11,6 +11,8 @@ public enum Ending {
     STALE_VERSION,
     /** The flush inserts a {@link CartItem}. */
     QUERYING_GETTER,
+    /** The flush inserts a merged cart, which EclipseLink has not loaded, with a {@link CartItem}. */
+    MERGED_CART,
     /** The flush inserts a {@link CartFee}, and raises the cart's version. */
     STATIC_GETTER,
     /** The method persists its cart, and then adds a transactional task. */

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.support.platform;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Blocks a second flush of EclipseLink during a commit. A query flushes first, and after the commit's own flush that
+ * would insert the new rows again. So this class prepares each {@link EclipseLinkUnit} for queries, and restores it when
+ * it is closed. Only the committing thread may use it.
+ *
+ * <p>No standard API lists the persistence contexts of a transaction. So the units of work come from the transaction's
+ * callbacks on Payara, GlassFish and Open Liberty, and on any runtime from the lazy relations and change listeners of
+ * loaded entities.
+ *
+ * <p>Products: EclipseLink 4.0 and 5.0. Test: {@code TransactionEndsIT}.
+ */
+public final class EclipseLinkFlush implements AutoCloseable {
+    private static final String PACKAGE = "org.eclipse.persistence.";
+    private static final String UNIT_OF_WORK = PACKAGE + "internal.sessions.RepeatableWriteUnitOfWork";
+    private static final String CALLBACK = PACKAGE + "transaction.AbstractSynchronizationListener";
+    private static final String LAZY_RELATION = PACKAGE + "internal.indirection.DatabaseValueHolder";
+    private static final String CHANGE_LISTENER =
+            PACKAGE + "internal.descriptors.changetracking.AttributeChangeListener";
+    private static final String CONSEQUENCE =
+            "a duplicate can get a returned entity with its values from before the flush, unless the method calls flush()";
+    private static final Product ECLIPSELINK = new Product("EclipseLink", CONSEQUENCE);
+
+    private final List<EclipseLinkUnit> units;
+
+    private EclipseLinkFlush(List<EclipseLinkUnit> units) {
+        this.units = units;
+    }
+
+    /**
+     * Blocks the flush of each unit of work that can be found, and that the commit has already flushed.
+     *
+     * @param transactionKey the object by which the transaction registry identifies the transaction
+     * @param inResult the objects of EclipseLink in the method's result. Without any, this method does nothing
+     */
+    public static EclipseLinkFlush block(Object transactionKey, List<?> inResult) {
+        if (inResult.isEmpty()) {
+            return new EclipseLinkFlush(List.of());
+        }
+        Optional<List<?>> callbacks = PayaraCallbacks.isOfPayara(transactionKey)
+                ? PayaraCallbacks.list(transactionKey, CONSEQUENCE)
+                : LibertyCallbacks.list(CONSEQUENCE);
+        List<Object> holders = new ArrayList<>(inResult);
+        callbacks.ifPresent(holders::addAll);
+        List<EclipseLinkUnit> units = findUnits(holders);
+        units.forEach(EclipseLinkUnit::prepareForQueries);
+        return new EclipseLinkFlush(units);
+    }
+
+    private static List<EclipseLinkUnit> findUnits(List<Object> holders) {
+        Set<Object> sessions = Collections.newSetFromMap(new IdentityHashMap<>());
+        List<EclipseLinkUnit> units = new ArrayList<>();
+        try {
+            for (Object holder : holders) {
+                Object session = findSession(holder);
+                if (session != null && sessions.add(session) && isInstance(session, UNIT_OF_WORK)) {
+                    EclipseLinkUnit.ifFlushedByCommit(session).ifPresent(units::add);
+                }
+            }
+            return units;
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError otherVersion) {
+            ECLIPSELINK.warnOfMissing("usable " + UNIT_OF_WORK);
+            return List.of();
+        }
+    }
+
+    private static @Nullable Object findSession(Object holder) throws ReflectiveOperationException {
+        if (isInstance(holder, CALLBACK)) {
+            return Product.read(holder, "unitOfWork");
+        }
+        if (isInstance(holder, LAZY_RELATION)) {
+            return Product.call(holder, "getSession");
+        }
+        return isInstance(holder, CHANGE_LISTENER) ? Product.call(holder, "getUnitOfWork") : null;
+    }
+
+    /** Compares names, because a server may hide EclipseLink's classes from the library. */
+    private static boolean isInstance(Object object, String className) {
+        return Stream.<Class<?>>iterate(object.getClass(), Objects::nonNull, Class::getSuperclass)
+                .anyMatch(type -> type.getName().equals(className));
+    }
+
+    /** Returns whether a unit of work was found, so that a query is harmless now. */
+    public boolean isBlocked() {
+        return !units.isEmpty();
+    }
+
+    @Override
+    public void close() {
+        units.forEach(EclipseLinkUnit::restore);
+    }
+}

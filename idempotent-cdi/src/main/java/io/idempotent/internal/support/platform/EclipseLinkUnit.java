@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.support.platform;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.Optional;
+
+/**
+ * A unit of work of EclipseLink that the commit has flushed. It can be put into the state that it has during a flush. A
+ * query then does not flush again, reads through the transaction's connection, and leaves the shared cache alone. Without
+ * a query, that state has no effect.
+ *
+ * <p>Products: EclipseLink 4.0 and 5.0. Test: {@code TransactionEndsIT}.
+ */
+final class EclipseLinkUnit {
+    private final Object unit;
+    private final Field isWithinFlush;
+    private final Method setHasWritten;
+
+    /** The unit's session reads through the transaction's connection while this lock is held. */
+    private final Object transactionLock;
+
+    private final Method acquire;
+    private final Method release;
+
+    /** Looks every member up first, so that another version of EclipseLink fails before anything has changed. */
+    private EclipseLinkUnit(Object unit) throws ReflectiveOperationException {
+        this.unit = unit;
+        this.isWithinFlush = Product.findField(unit.getClass(), "isWithinFlush");
+        this.setHasWritten = unit.getClass().getMethod("setWasTransactionBegunPrematurely", boolean.class);
+        this.transactionLock = Product.call(Product.call(unit, "getParent"), "getTransactionMutex");
+        this.acquire = transactionLock.getClass().getMethod("acquire");
+        this.release = transactionLock.getClass().getMethod("release");
+    }
+
+    /** Returns empty for the unit of work of an earlier transaction, to which a detached entity still leads. */
+    static Optional<EclipseLinkUnit> ifFlushedByCommit(Object unit) throws ReflectiveOperationException {
+        boolean isFlushed = (Boolean) Product.call(unit, "isMergePending");
+        return isFlushed ? Optional.of(new EclipseLinkUnit(unit)) : Optional.empty();
+    }
+
+    void prepareForQueries() {
+        change(acquire, true);
+    }
+
+    void restore() {
+        change(release, false);
+    }
+
+    private void change(Method locking, boolean isFlushing) {
+        try {
+            locking.invoke(transactionLock);
+            isWithinFlush.setBoolean(unit, isFlushing);
+            setHasWritten.invoke(unit, isFlushing);
+        } catch (ReflectiveOperationException failure) {
+            throw new IllegalStateException("EclipseLink's unit of work could not be changed", failure);
+        }
+    }
+}
