@@ -12,6 +12,7 @@ import jakarta.persistence.Embeddable;
 public class CartFee {
     private static final AtomicInteger TAX_PERCENT = new AtomicInteger(19);
 
+    @SuppressWarnings("UnnecessaryLambda") // The test needs a function in a static field.
     private static final IntFunction<String> MONEY = amount -> amount + " cents";
 
     private int cents = 100;
