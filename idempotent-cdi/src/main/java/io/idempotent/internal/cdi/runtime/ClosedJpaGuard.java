@@ -53,6 +53,7 @@ public final class ClosedJpaGuard {
 
     /** Watches the factories that are open now. The shutdown calls this method before the runtime closes them. */
     public void watchFactories() {
+        HibernateSessions.loadClasses();
         for (Object factory : factories.findOpen()) {
             hasSeenFactory = true;
             if (HibernateFactories.mayUseJta(factory)) {

@@ -30,6 +30,14 @@ public final class HibernateSessions {
     }
 
     /**
+     * Loads the classes that {@link #mayHaveJoined} needs. An undeployment on Payara closes the application's class
+     * loader, and a call can commit after that.
+     */
+    public static void loadClasses() {
+        PayaraCallbacks.load();
+    }
+
+    /**
      * Returns false only if it is certain that no session has joined.
      *
      * @param transactionKey the object by which the transaction registry identifies the transaction

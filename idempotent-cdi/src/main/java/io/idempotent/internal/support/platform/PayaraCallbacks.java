@@ -17,6 +17,9 @@ final class PayaraCallbacks {
 
     private PayaraCallbacks() {}
 
+    /** Makes the JVM load and link this class. */
+    static void load() {}
+
     /**
      * Returns whether Payara or GlassFish manages the transaction.
      *
