@@ -8,8 +8,8 @@ import java.util.Optional;
 
 /**
  * A unit of work of EclipseLink that the commit has flushed. It can be put into the state that it has during a flush. A
- * query then does not flush again, reads through the transaction's connection, and leaves the shared cache alone. Without
- * a query, that state has no effect.
+ * query then does not flush again. If the unit has written, the query also reads through the transaction's connection,
+ * and leaves the shared cache alone. Without a query, that state has no effect.
  *
  * <p>Products: EclipseLink 4.0 and 5.0. Test: {@code TransactionEndsIT}.
  */
@@ -17,6 +17,12 @@ final class EclipseLinkUnit {
     private final Object unit;
     private final Field isWithinFlush;
     private final Method setHasWritten;
+
+    /**
+     * A unit that has only read has no connection in the transaction, and must not get one. Without XA, a second
+     * connection would roll the transaction back.
+     */
+    private final boolean mayHaveConnection;
 
     /** The unit's session reads through the transaction's connection while this lock is held. */
     private final Object transactionLock;
@@ -29,7 +35,10 @@ final class EclipseLinkUnit {
         this.unit = unit;
         this.isWithinFlush = Product.findField(unit.getClass(), "isWithinFlush");
         this.setHasWritten = unit.getClass().getMethod("setWasTransactionBegunPrematurely", boolean.class);
-        this.transactionLock = Product.call(Product.call(unit, "getParent"), "getTransactionMutex");
+        Object session = Product.call(unit, "getParent");
+        boolean isComposite = (Boolean) Product.call(session, "isSessionBroker");
+        this.mayHaveConnection = isComposite || (Boolean) Product.call(session, "hasWriteConnection");
+        this.transactionLock = Product.call(session, "getTransactionMutex");
         this.acquire = transactionLock.getClass().getMethod("acquire");
         this.release = transactionLock.getClass().getMethod("release");
     }
@@ -50,9 +59,11 @@ final class EclipseLinkUnit {
 
     private void change(Method locking, boolean isFlushing) {
         try {
-            locking.invoke(transactionLock);
             isWithinFlush.setBoolean(unit, isFlushing);
-            setHasWritten.invoke(unit, isFlushing);
+            if (mayHaveConnection) {
+                locking.invoke(transactionLock);
+                setHasWritten.invoke(unit, isFlushing);
+            }
         } catch (ReflectiveOperationException failure) {
             throw new IllegalStateException("EclipseLink's unit of work could not be changed", failure);
         }

@@ -59,6 +59,16 @@ class ChangedProductsTest {
             org.hibernate.reactive.provider: class ReactivePersistenceProvider {}
             org.hibernate.reactive.mutiny: interface Mutiny { \
                 interface Session { Object currentTransaction(); } interface StatelessSession extends Session {} }
+            org.eclipse.persistence.internal.sessions: class RepeatableWriteUnitOfWork { boolean isWithinFlush; \
+                public boolean isMergePending() { return true; } public Object getParent() { return this; } \
+                public boolean isSessionBroker() { return false; } public boolean hasWriteConnection() { return true; } \
+                public void setWasTransactionBegunPrematurely(boolean hasBegun) {} \
+                public Object getTransactionMutex() { return new java.util.concurrent.Semaphore(1); } }
+            org.eclipse.persistence.transaction: class AbstractSynchronizationListener { \
+                Object unitOfWork = new org.eclipse.persistence.internal.sessions.RepeatableWriteUnitOfWork(); }
+            com.sun.enterprise.transaction: class JavaEETransactionImpl { Object interposedSyncs = java.util.List.of(); \
+                Object syncs = java.util.List.of(new org.eclipse.persistence.transaction.AbstractSynchronizationListener()); \
+                public boolean isLocalTx() { return true; } }
             org.wildfly.transaction.client: class LocalTransaction { public int getTransactionTimeout() { return 60; } }
             org.wildfly.transaction.client: class ContextTransactionManager { \
                 public static Object getInstance() { return new ContextTransactionManager(); } \
@@ -92,6 +102,7 @@ class ChangedProductsTest {
     enum Use implements Callable<Object> {
         STARTUP(""),
         HIBERNATE_REGISTRY("Optional[{}]"),
+        ECLIPSELINK_FLUSH("true"),
         REACTIVE_TRANSACTION("true"),
         TRANSACTION_TIMEOUT("Optional[PT1M]"),
         QUARKUS_TRIGGER("Optional[1]"),
@@ -115,6 +126,7 @@ class ChangedProductsTest {
                 }
                 case HIBERNATE_REGISTRY ->
                     HibernateFactories.readRegistry(Use.class.getClassLoader()).toString();
+                case ECLIPSELINK_FLUSH -> String.valueOf(canBlockFlushOnPayara());
                 case REACTIVE_TRANSACTION -> String.valueOf(ReactiveTransactions.isOpen());
                 case TRANSACTION_TIMEOUT -> TransactionTimeout.current().toString();
                 case QUARKUS_TRIGGER -> nextTick("io.quarkus.scheduler.ScheduledExecution");
@@ -123,6 +135,15 @@ class ChangedProductsTest {
                 case LIBERTY_TIMER -> nextTick("com.ibm.ejs.container.TimerNpImpl");
                 case PERSISTENT_LIBERTY_TIMER -> nextTick("com.ibm.ejs.container.PersistentTimer");
             };
+        }
+
+        private static boolean canBlockFlushOnPayara() throws ReflectiveOperationException {
+            Object transaction = Class.forName("com.sun.enterprise.transaction.JavaEETransactionImpl")
+                    .getConstructor()
+                    .newInstance();
+            try (EclipseLinkFlush flush = EclipseLinkFlush.block(transaction, List.of("an object of a new entity"))) {
+                return flush.isBlocked();
+            }
         }
 
         private static String nextTick(String timer) throws ReflectiveOperationException {
@@ -183,6 +204,20 @@ class ChangedProductsTest {
     })
     void missingName_isWarnedOfOnce(Use use, String name) throws Exception {
         ChangedProduct.run(use, standIns, name).assertOneWarningNames(name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "interposedSyncs, JavaEETransactionImpl",
+        "hasWriteConnection, RepeatableWriteUnitOfWork",
+        "isWithinFlush, RepeatableWriteUnitOfWork",
+        "getTransactionMutex, RepeatableWriteUnitOfWork"
+    })
+    void missingMember_leavesTheFlushUnblocked_andIsWarnedOfOnce(String member, String owner) throws Exception {
+        Outcome outcome = ChangedProduct.run(Use.ECLIPSELINK_FLUSH, standIns, member);
+
+        assertThat(outcome.result()).isEqualTo("false");
+        outcome.assertOneWarningNames(owner);
     }
 
     @Test
