@@ -122,8 +122,10 @@ public class RecordsResource {
 
     /** If the application has replaced the {@link Monitoring} bean, the console shows that bean's counts. */
     private static List<CallCounts> countLastHour() {
-        boolean isReplaced = CDI.current().getBeanContainer().getBeans(Monitoring.class).stream()
-                .anyMatch(Bean::isAlternative);
+        Set<Bean<?>> beans = CDI.current().getBeanContainer().getBeans(Monitoring.class);
+        // Weld does not report the producer of an alternative class as an alternative, and Quarkus removes unused
+        // beans.
+        boolean isReplaced = beans.size() > 1 || beans.stream().anyMatch(Bean::isAlternative);
         return isReplaced
                 ? lookUpBean(Monitoring.class).lastHour().stream()
                         .map(CallCounts::of)

@@ -24,6 +24,8 @@ import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Monitoring;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -66,9 +68,21 @@ public class CustomStoreConsoleTest {
         }
     }
 
-    @Test
-    void activity_hasTheCountsOfAnAlternativeMonitoringBean() throws Exception {
-        Map<String, String> settings = Map.of("tests.monitoring", "true", "idempotent.http.operators-role", "operator");
+    @Alternative
+    @Priority(1)
+    @ApplicationScoped
+    public static class MonitoringProducer {
+        @Produces
+        Monitoring createMonitoring() {
+            return new OwnMonitoring();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {OwnMonitoring.class, MonitoringProducer.class})
+    void activity_hasTheCountsOfAnAlternativeMonitoringBean(Class<?> bean) throws Exception {
+        Map<String, String> settings =
+                Map.of("tests.monitoring", bean.getName(), "idempotent.http.operators-role", "operator");
         try (RunningServer server = RunningServer.with(settings, RecordsResource.class, TestLogin.class)) {
             assertThat(get(server, "/activity", 200)).contains("\"calls\":9,\"duplicates\":3,\"failures\":1,\"ran\":5");
         }
