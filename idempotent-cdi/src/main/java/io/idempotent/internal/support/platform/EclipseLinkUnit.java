@@ -19,10 +19,10 @@ final class EclipseLinkUnit {
     private final Method setHasWritten;
 
     /**
-     * A unit that has only read has no connection in the transaction, and must not get one. Without XA, a second
+     * A unit that has only read may have no connection in the transaction, and must not get one. Without XA, a second
      * connection would roll the transaction back.
      */
-    private final boolean mayHaveConnection;
+    private final boolean hasWritten;
 
     /** The unit's session reads through the transaction's connection while this lock is held. */
     private final Object transactionLock;
@@ -35,10 +35,9 @@ final class EclipseLinkUnit {
         this.unit = unit;
         this.isWithinFlush = Product.findField(unit.getClass(), "isWithinFlush");
         this.setHasWritten = unit.getClass().getMethod("setWasTransactionBegunPrematurely", boolean.class);
-        Object session = Product.call(unit, "getParent");
-        boolean isComposite = (Boolean) Product.call(session, "isSessionBroker");
-        this.mayHaveConnection = isComposite || (Boolean) Product.call(session, "hasWriteConnection");
-        this.transactionLock = Product.call(session, "getTransactionMutex");
+        Object changes = Product.call(unit, "getUnitOfWorkChangeSet");
+        this.hasWritten = changes != null && (Boolean) Product.call(changes, "hasChanges");
+        this.transactionLock = Product.call(Product.call(unit, "getParent"), "getTransactionMutex");
         this.acquire = transactionLock.getClass().getMethod("acquire");
         this.release = transactionLock.getClass().getMethod("release");
     }
@@ -60,7 +59,7 @@ final class EclipseLinkUnit {
     private void change(Method locking, boolean isFlushing) {
         try {
             isWithinFlush.setBoolean(unit, isFlushing);
-            if (mayHaveConnection) {
+            if (hasWritten) {
                 locking.invoke(transactionLock);
                 setHasWritten.invoke(unit, isFlushing);
             }

@@ -61,7 +61,7 @@ class ChangedProductsTest {
                 interface Session { Object currentTransaction(); } interface StatelessSession extends Session {} }
             org.eclipse.persistence.internal.sessions: class RepeatableWriteUnitOfWork { boolean isWithinFlush; \
                 public boolean isMergePending() { return true; } public Object getParent() { return this; } \
-                public boolean isSessionBroker() { return false; } public boolean hasWriteConnection() { return true; } \
+                public Object getUnitOfWorkChangeSet() { return this; } public boolean hasChanges() { return true; } \
                 public void setWasTransactionBegunPrematurely(boolean hasBegun) {} \
                 public Object getTransactionMutex() { return new java.util.concurrent.Semaphore(1); } }
             org.eclipse.persistence.transaction: class AbstractSynchronizationListener { \
@@ -209,7 +209,7 @@ class ChangedProductsTest {
     @ParameterizedTest
     @CsvSource({
         "interposedSyncs, JavaEETransactionImpl",
-        "hasWriteConnection, RepeatableWriteUnitOfWork",
+        "getUnitOfWorkChangeSet, RepeatableWriteUnitOfWork",
         "isWithinFlush, RepeatableWriteUnitOfWork",
         "getTransactionMutex, RepeatableWriteUnitOfWork"
     })

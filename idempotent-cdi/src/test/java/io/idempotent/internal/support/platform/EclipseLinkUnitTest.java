@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class EclipseLinkUnitTest {
-    /** This class stands in for a unit of work of EclipseLink, and for that unit's session. */
+    /** This class stands in for a unit of work of EclipseLink, and for that unit's session and change set. */
     public static final class Unit {
         private final Semaphore transactionLock = new Semaphore(1);
         private final boolean hasWritten;
@@ -29,11 +29,11 @@ class EclipseLinkUnitTest {
             return this;
         }
 
-        public boolean isSessionBroker() {
-            return false;
+        public Unit getUnitOfWorkChangeSet() {
+            return this;
         }
 
-        public boolean hasWriteConnection() {
+        public boolean hasChanges() {
             return hasWritten;
         }
 
