@@ -123,8 +123,8 @@ public class RecordsResource {
     /** If the application has replaced the {@link Monitoring} bean, the console shows that bean's counts. */
     private static List<CallCounts> countLastHour() {
         Set<Bean<?>> beans = CDI.current().getBeanContainer().getBeans(Monitoring.class);
-        // Weld does not report the producer of an alternative class as an alternative, and Quarkus removes unused
-        // beans.
+        // A container may not report the producer of an alternative class as an alternative. Another container may
+        // remove the library's bean once it is unused.
         boolean isReplaced = beans.size() > 1 || beans.stream().anyMatch(Bean::isAlternative);
         return isReplaced
                 ? lookUpBean(Monitoring.class).lastHour().stream()
