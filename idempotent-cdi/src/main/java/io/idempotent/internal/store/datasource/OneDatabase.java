@@ -88,7 +88,7 @@ public final class OneDatabase extends LazyDatabase implements Databases {
         this.peers = peers;
         this.state = () -> {
             SchemaState found = state.get();
-            return found == SchemaState.UNREACHABLE && !peers.tolerateOutage() ? SchemaState.SETTLED : found;
+            return found == SchemaState.UNREACHABLE && !peers.tolerateOutage() ? SchemaState.UNKNOWN : found;
         };
         this.check = check;
         this.factory = factory;
@@ -100,7 +100,9 @@ public final class OneDatabase extends LazyDatabase implements Databases {
     public List<Problem> problems() {
         SchemaState found = state.get();
         wasUnbound = found == SchemaState.UNBOUND;
-        return found == SchemaState.SETTLED ? datasourceProblems(check()) : List.of();
+        // A problem that no migration fixes, such as a wrong datasource, must fail the deployment.
+        boolean checksNow = found == SchemaState.SETTLED || found == SchemaState.UNKNOWN;
+        return checksNow ? datasourceProblems(check()) : List.of();
     }
 
     private List<String> check() {
@@ -165,6 +167,7 @@ public final class OneDatabase extends LazyDatabase implements Databases {
         }
         if (isStarting(STARTUP_TIMEOUT)) {
             // The application is still starting, so failures are not logged here; applicationStarted() reports them.
+            // In any other state, opening the database could change tables that the application is migrating.
             if (state.get() == SchemaState.SETTLED) {
                 tryOpening();
             }

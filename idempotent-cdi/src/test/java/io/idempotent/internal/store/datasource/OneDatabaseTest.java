@@ -119,6 +119,26 @@ class OneDatabaseTest {
         assertThat(retryLooksUp(database)).isTrue();
     }
 
+    /** The application's migration can make an inspection fail, or can hold all connections of a small pool. */
+    @ParameterizedTest
+    @EnumSource
+    void backgroundCheck_opensOnlySettledTables_untilTheLongestStartIsOver(SchemaState found) {
+        OneDatabase database = database(found);
+
+        database.retry();
+        assertThat(tries.getAndSet(0)).isEqualTo(found == SchemaState.SETTLED ? 1 : 0);
+
+        now.set(Databases.STARTUP_TIMEOUT.toNanos());
+        database.retry();
+        assertThat(tries).hasValue(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"UNKNOWN", "UNREACHABLE"})
+    void problemThatNoMigrationFixes_failsTheDeployment(SchemaState found) {
+        assertThat(database(found).problems()).singleElement().asString().contains("try 1");
+    }
+
     @Test
     void unboundDatasource_isNotOpenForQueries() {
         Datasources datasources =

@@ -38,9 +38,12 @@ public enum SchemaState {
     OUTDATED,
 
     /**
-     * Nothing is left to migrate, or there is a problem that no migration fixes. Such a problem is reported when the
-     * database is opened.
+     * The inspection has failed. A migration may be changing a table at this moment, or there is a problem that no
+     * migration fixes. Such a problem is reported when the database is opened.
      */
+    UNKNOWN,
+
+    /** Nothing is left to migrate. */
     SETTLED;
 
     /**
@@ -62,7 +65,7 @@ public enum SchemaState {
             return UNBOUND;
         }
         if (source.isEmpty()) {
-            return DataSourceLookup.mayBeBoundLater(datasource) ? UNBOUND : SETTLED;
+            return DataSourceLookup.mayBeBoundLater(datasource) ? UNBOUND : UNKNOWN;
         }
         try {
             return server.bean(ContainerTransactions.class)
@@ -76,7 +79,7 @@ public enum SchemaState {
                             return UNREACHABLE;
                         } catch (RuntimeException reportedWhenOpened) {
                             // The container creates a normal-scoped bean only at its first call.
-                            return DataSourceLookup.isJndiName(datasource) ? SETTLED : UNBOUND;
+                            return DataSourceLookup.isJndiName(datasource) ? UNKNOWN : UNBOUND;
                         }
                         try (connection) {
                             Dialect dialect =
@@ -94,7 +97,7 @@ public enum SchemaState {
         } catch (HomeSchema.MissingSchemaException notYet) {
             return MISSING;
         } catch (Exception reportedWhenOpened) {
-            return SETTLED;
+            return UNKNOWN;
         }
     }
 
