@@ -25,10 +25,10 @@ final class LateCalls {
     private final LongSupplier ticker;
     private final Map<Digest, Arrival> arrivals = LruMaps.create(ScheduledRuns.MAX_KEYS);
 
-    /** Whether each job's last reservation on this node took until the next tick. */
+    /** Whether each job's last reservation on this node took until the next tick, unless the job has recovered since. */
     private final Map<Digest, Boolean> stalls = LruMaps.create(ScheduledRuns.MAX_KEYS);
 
-    /** The latest call of a job on this node, which arrived at the given time of the {@link StoreClock}. */
+    /** The latest call of a job on this node, which read its schedule at the given time of the {@link StoreClock}. */
     private record Arrival(Schedule schedule, long nanos) {}
 
     LateCalls(LongSupplier ticker) {
@@ -44,15 +44,17 @@ final class LateCalls {
 
     /** Takes note of a call that has a next tick, and returns whether it must be skipped. */
     boolean arrivesTooLate(Call call) {
-        long now = StoreClock.now(call.operation().store(), ticker);
+        // Since it read its schedule, the call may have waited for the store, for a thread or for classes to load.
+        Duration age = call.schedule().source().orElseThrow().measureAge();
+        long readAt = StoreClock.now(call.operation().store(), ticker) - age.toNanos();
         Duration left = call.schedule().untilNext().orElseThrow();
-        Arrival before = arrivals.put(call.digest(), new Arrival(call.schedule(), now));
+        Arrival before = arrivals.put(call.digest(), new Arrival(call.schedule(), readAt));
         if (before == null) {
             // A full map may have forgotten that the previous call was skipped, too.
             return left.isNegative() && arrivals.size() < ScheduledRuns.MAX_KEYS;
         }
         Duration gained = left.minus(before.schedule().untilNext().orElseThrow());
-        if (gained.plusNanos(now - before.nanos()).compareTo(TimerHistory.JITTER) < 0) {
+        if (gained.plusNanos(readAt - before.nanos()).compareTo(TimerHistory.JITTER) < 0) {
             // The timer reports the same next tick again. If that tick is near, the timer may have fired early for it.
             return left.isNegative();
         }
@@ -66,10 +68,26 @@ final class LateCalls {
         if (latest == null || safeTime(call.schedule()).isNegative()) {
             return false;
         }
+        boolean hasStalled = hasStalled(call, latest);
+        return !Boolean.TRUE.equals(stalls.put(call.digest(), hasStalled)) && hasStalled;
+    }
+
+    /**
+     * Takes note of a call that has found the record of a successful run. If the call is still in time, the job has
+     * recovered, so this node's next stalled reservation is skipped again. A node that always fires after another one
+     * gets no punctual reservation that would show this.
+     */
+    void noteDuplicate(Call call) {
+        Arrival latest = arrivals.get(call.digest());
+        if (latest != null && !hasStalled(call, latest)) {
+            stalls.remove(call.digest());
+        }
+    }
+
+    private boolean hasStalled(Call call, Arrival latest) {
         Duration waited = Duration.between(askedAt(call.schedule()), askedAt(latest.schedule()))
                 .plusNanos(StoreClock.now(call.operation().store(), ticker) - latest.nanos());
-        boolean hasStalled = waited.compareTo(safeTime(call.schedule())) > 0;
-        return !Boolean.TRUE.equals(stalls.put(call.digest(), hasStalled)) && hasStalled;
+        return waited.compareTo(safeTime(call.schedule())) > 0;
     }
 
     private static Instant askedAt(Schedule schedule) {

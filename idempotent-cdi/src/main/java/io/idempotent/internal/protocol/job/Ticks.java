@@ -53,7 +53,21 @@ public final class Ticks {
      * @throws io.idempotent.IdempotencyException if the job follows its schedule, and no timer has made the call
      */
     public Call plan(Call call) {
-        return runsOf(call).plan(call);
+        return runsOf(call).plan(advanceIfLate(call));
+    }
+
+    /**
+     * Treats a call that has become late since it read its schedule like a call that arrived late, if the store shows
+     * whether its tick has run. Otherwise {@link LateCalls} would skip that call even if no node has run its tick.
+     */
+    private Call advanceIfLate(Call call) {
+        if (!mayBeTooLate(call) || call.schedule().source().isEmpty()) {
+            return call;
+        }
+        Call advanced = call.on(call.schedule().advanceToNow());
+        boolean hasBecomeLate = !LateCalls.safeTime(call.schedule()).isNegative()
+                && LateCalls.safeTime(advanced.schedule()).isNegative();
+        return hasBecomeLate && scheduled.knowsLastTick(advanced) ? advanced : call;
     }
 
     /**
@@ -78,8 +92,12 @@ public final class Ticks {
                         || call.definition().whenInProgress() == WhenInProgress.SKIP);
     }
 
+    private static boolean mayBeTooLate(Call call) {
+        return call.definition().followsSchedule() && mayMiss(call);
+    }
+
     private static boolean isTooLate(Call call, Predicate<Call> check) {
-        boolean isTooLate = call.definition().followsSchedule() && mayMiss(call) && check.test(call);
+        boolean isTooLate = mayBeTooLate(call) && check.test(call);
         if (isTooLate) {
             call.operation()
                     .warnings()
@@ -96,7 +114,11 @@ public final class Ticks {
      * run, because the record expires just before the next tick. This method may wait for the store.
      */
     public Optional<Bytes> finishedRun(Call call) {
-        return runsOf(call).finishedRun(call);
+        Optional<Bytes> outcome = runsOf(call).finishedRun(call);
+        if (outcome.isPresent() && mayBeTooLate(call)) {
+            late.noteDuplicate(call);
+        }
+        return outcome;
     }
 
     /**
@@ -110,6 +132,9 @@ public final class Ticks {
      */
     public Acquisition recheck(Call call, Acquisition reply, Supplier<Acquisition> ask, boolean claims) {
         Acquisition current = acquirePastOutdatedRecord(call, reply, ask, claims);
+        if (current instanceof Acquisition.Succeeded && mayBeTooLate(call)) {
+            late.noteDuplicate(call);
+        }
         if (current instanceof Acquisition.Acquired acquired
                 && !claims
                 && call.definition().whenInProgress() == WhenInProgress.SKIP
@@ -118,11 +143,7 @@ public final class Ticks {
             call.operation().store().release(acquired.hold());
             return new Acquisition.InProgress(call.definition().retryAfter());
         }
-        if (current instanceof Acquisition.Acquired
-                && claims
-                && call.definition().followsSchedule()
-                && mayMiss(call)
-                && late.reservedTooLate(call)) {
+        if (current instanceof Acquisition.Acquired && claims && mayBeTooLate(call) && late.reservedTooLate(call)) {
             call.operation()
                     .warnings()
                     .everyMinute(

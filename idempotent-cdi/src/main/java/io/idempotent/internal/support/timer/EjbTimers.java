@@ -47,21 +47,24 @@ final class EjbTimers {
                 !isCalendar && isSingleActionOfLiberty(timer) ? Optional.empty() : readTimeUntilNext(timer);
         // The timers of Payara and GlassFish are recognized by their package.
         boolean isFragile = timer.getClass().getName().startsWith("com.sun.ejb.");
-        Instant now = Clock.systemUTC().instant();
+        Clock clock = Clock.systemUTC();
+        Instant now = clock.instant();
         if (isCalendar) {
             ScheduleExpression times = timer.getSchedule();
             return Optional.of(new Schedule(
                     untilNext,
                     interval(times),
                     true,
-                    Optional.of(new Source(id(timer), declaration(times), now, isFragile))));
+                    Optional.of(new Source(id(timer), declaration(times), now, clock, isFragile))));
         }
         // Instead of throwing, some servers report zero for as long as a single-action timer runs.
         return Optional.of(new Schedule(
                 untilNext,
                 Optional.empty(),
                 false,
-                untilNext.filter(left -> !left.isZero()).map(left -> new Source(id(timer), "", now, isFragile))));
+                untilNext
+                        .filter(left -> !left.isZero())
+                        .map(left -> new Source(id(timer), "", now, clock, isFragile))));
     }
 
     /**

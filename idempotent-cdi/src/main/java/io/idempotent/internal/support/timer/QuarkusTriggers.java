@@ -84,7 +84,8 @@ final class QuarkusTriggers {
             declared = readSchedulesOfTrigger(
                     trigger.get(), method.getDeclaringClass().getClassLoader());
         }
-        Instant now = Clock.systemUTC().instant();
+        Clock clock = Clock.systemUTC();
+        Instant now = clock.instant();
         Optional<Duration> untilNext = readUnlessDeleted(trigger.get(), "getNextFireTime") instanceof Instant next
                 ? Optional.of(Duration.between(now, next))
                 : Optional.empty();
@@ -92,7 +93,7 @@ final class QuarkusTriggers {
         // A trigger does not say which of several annotations has declared it, so its id becomes part of the text.
         String text = String.join(";", declared.stream().map(Declared::text).toList())
                 + (declared.size() > 1 ? ";" + id : "");
-        return schedule(declared, untilNext, Optional.of(new Source(id.hashCode(), text, now)));
+        return schedule(declared, untilNext, Optional.of(new Source(id.hashCode(), text, now, clock, false)));
     }
 
     private static Schedule schedule(List<Declared> declared, Optional<Duration> untilNext, Optional<Source> source) {

@@ -4,6 +4,7 @@ package io.idempotent.internal.support.timer;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 
 import io.idempotent.internal.support.settings.Durations;
@@ -32,17 +33,28 @@ public record Schedule(
      * @param declaration the timer's schedule as text, which is equal on all nodes that have the same schedule. It is
      *     empty if the scheduler does not expose the schedule, as for an EJB interval timer
      * @param askedAt when the scheduler was asked for the next tick, by this node's clock
+     * @param clock the clock from which {@code askedAt} was read
      * @param isFragile whether the server deletes the timer if its calls fail
      */
-    public record Source(int id, String declaration, Instant askedAt, boolean isFragile) {
-        public Source(int id, String declaration, Instant askedAt) {
-            this(id, declaration, askedAt, false);
+    public record Source(int id, String declaration, Instant askedAt, InstantSource clock, boolean isFragile) {
+        /** Returns how long ago the scheduler was asked for the next tick. */
+        public Duration measureAge() {
+            return Durations.longer(Duration.between(askedAt, clock.instant()), Duration.ZERO);
         }
     }
 
     /** Creates a schedule whose timer is not identified. */
     public Schedule(Optional<Duration> untilNext, Optional<Duration> interval, boolean isCalendar) {
         this(untilNext, interval, isCalendar, Optional.empty());
+    }
+
+    /** Returns this schedule for the same tick, with its times counted from now. The timer must be identified. */
+    public Schedule advanceToNow() {
+        Source timer = source.orElseThrow();
+        Duration age = timer.measureAge();
+        Source askedNow = new Source(
+                timer.id(), timer.declaration(), timer.askedAt().plus(age), timer.clock(), timer.isFragile());
+        return new Schedule(untilNext.map(left -> left.minus(age)), interval, isCalendar, Optional.of(askedNow));
     }
 
     /**

@@ -10,6 +10,8 @@ import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -58,6 +60,11 @@ interface JobNode {
                 DIGEST,
                 Fingerprint.NONE,
                 ORIGIN);
+    }
+
+    /** Returns the timer of a call that asks the store as soon as it has read its schedule. */
+    static Schedule.Source createTimer(int id, String declaration, Instant askedAt) {
+        return new Schedule.Source(id, declaration, askedAt, InstantSource.fixed(askedAt), false);
     }
 
     /** Starts a node with today's code. */

@@ -5,6 +5,7 @@ package io.idempotent.internal.protocol.job;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,9 +38,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class LateCallsTest {
     private final ManualTicker ticker = new ManualTicker();
     private final long origin = ticker.getAsLong();
+    private final InstantSource clock = () -> Instant.EPOCH.plusNanos(ticker.getAsLong() - origin);
     private final MemoryStore memory = new MemoryStore(ticker);
     private final List<Integer> runs = new ArrayList<>();
     private int gap = 50;
+    private int preparationTime;
     private int reservationTime;
     private int outages;
     private boolean isFragile;
@@ -146,6 +149,22 @@ class LateCallsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void callThatIsPreparedUntilJustBeforeTheNextTick_runsOnlyIfItsTickHasNotRun(boolean hasRun) throws Exception {
+        showsExpiredRecords = true;
+        fire(one, 0, 0);
+        if (hasRun) {
+            fire(one, 1, gap);
+        }
+        preparationTime = 47;
+        fire(two, 1, gap);
+        preparationTime = 0;
+        fire(one, 2, 2 * gap);
+
+        assertThat(runs).containsExactly(0, 1, 2);
+    }
+
+    @ParameterizedTest
     @CsvSource({"1, false", "48, true"})
     void claimThatTakesUntilTheNextTick_isWarnedOf(int seconds, boolean warns) {
         Ticks ticks = new Ticks(ticker);
@@ -160,15 +179,45 @@ class LateCallsTest {
         }
     }
 
-    @Test
-    void reservationThatTakesUntilTheNextTick_isSkipped_unlessThatRecurs() throws Exception {
+    /** A call's preparation lasts from the moment when it reads its schedule until it asks the store. */
+    @ParameterizedTest
+    @CsvSource({"0, 48", "48, 0", "24, 24"})
+    void reservationThatTakesUntilTheNextTick_isSkipped_unlessThatRecurs(int preparation, int reservation)
+            throws Exception {
         fire(one, 0, 0);
-        reservationTime = 48;
+        preparationTime = preparation;
+        reservationTime = reservation;
         for (int tick = 0; tick < 2; tick++) {
             fire(two, tick, tick * gap);
         }
 
         assertThat(runs).containsExactly(0, 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 44", "44, 0", "22, 22"})
+    void slowReservationThatEndsInTime_runs(int preparation, int reservation) throws Exception {
+        preparationTime = preparation;
+        reservationTime = reservation;
+        fire(one, 0, 0);
+
+        assertThat(runs).containsExactly(0);
+    }
+
+    /** After a delay of 40 seconds, the duplicate reads the record, and does not try to reserve the key. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 40})
+    void nodeThatStallsAgainAfterADuplicate_repeatsNoTick(int delayOfDuplicate) throws Exception {
+        showsExpiredRecords = true;
+        for (int tick = 0; tick < 4; tick++) {
+            boolean stalls = tick % 2 == 0;
+            reservationTime = 0;
+            fire(one, tick, tick * gap);
+            reservationTime = stalls ? 48 : 0;
+            fire(two, tick, tick * gap + (stalls ? 1 : delayOfDuplicate));
+        }
+
+        assertThat(runs).containsExactly(0, 1, 2, 3);
     }
 
     @Test
@@ -201,11 +250,11 @@ class LateCallsTest {
                 Optional.of(Duration.ofSeconds((tick + 1L) * gap - at)),
                 Optional.of(Duration.ofSeconds(gap)),
                 true,
-                Optional.of(new Schedule.Source(0, "calendar", Instant.ofEpochSecond(at), isFragile)));
+                Optional.of(new Schedule.Source(0, "calendar", Instant.ofEpochSecond(at), clock, isFragile)));
     }
 
     private void fire(JobNode node, int tick, int at) throws Exception {
-        ticker.advanceNanos(origin + Duration.ofSeconds(at).toNanos() - ticker.getAsLong());
+        ticker.advanceNanos(origin + Duration.ofSeconds(at + preparationTime).toNanos() - ticker.getAsLong());
         node.fire(schedule(tick, at), () -> {
             runs.add(tick);
             return null;

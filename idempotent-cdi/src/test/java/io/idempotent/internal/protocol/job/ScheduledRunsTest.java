@@ -235,7 +235,7 @@ class ScheduledRunsTest {
         List<Integer> runs = new ArrayList<>();
         for (int tick = 0; tick < 2; tick++) {
             int number = tick;
-            Schedule.Source source = new Schedule.Source(0, "", Instant.EPOCH.plusSeconds(60L * tick));
+            Schedule.Source source = JobNode.createTimer(0, "", Instant.EPOCH.plusSeconds(60L * tick));
             node.fire(
                     new Schedule(Optional.of(Duration.ofMinutes(1)), Optional.empty(), isCalendar, Optional.of(source)),
                     () -> {
@@ -268,7 +268,7 @@ class ScheduledRunsTest {
                     Optional.of(Duration.ofSeconds(call[1] - call[0])),
                     Optional.of(Duration.ofMinutes(1)),
                     false,
-                    Optional.of(new Schedule.Source(0, "1m", Instant.ofEpochSecond(call[0]))));
+                    Optional.of(JobNode.createTimer(0, "1m", Instant.ofEpochSecond(call[0]))));
             JobNode.of("schedule", call[0] == 53 ? slow : store, ticker).fire(schedule, () -> {
                 runs.add(call[0]);
                 return null;
@@ -415,7 +415,7 @@ class ScheduledRunsTest {
                                 Optional.of(Duration.ofMillis(firing.next() - clock)),
                                 timer.interval(),
                                 timer.isCalendar(),
-                                Optional.of(new Schedule.Source(0, timer.declaration(), Instant.ofEpochMilli(clock)))),
+                                Optional.of(JobNode.createTimer(0, timer.declaration(), Instant.ofEpochMilli(clock)))),
                         method);
             } catch (SocketTimeoutException planned) {
                 // The failure is planned, and its retry is a later firing of the timeline.

@@ -27,7 +27,7 @@ class WithoutJobRecordsTest {
 
     private void fire(JobNode node, Duration gap, boolean isCalendar) throws Exception {
         Instant now = Instant.EPOCH.plusNanos(ticker.getAsLong() - origin);
-        Schedule.Source timer = new Schedule.Source(1, gap.toString(), now);
+        Schedule.Source timer = JobNode.createTimer(1, gap.toString(), now);
         Optional<Duration> interval = isCalendar ? Optional.empty() : Optional.of(gap);
         node.fire(new Schedule(Optional.of(gap), interval, isCalendar, Optional.of(timer)), () -> {
             runs.incrementAndGet();
