@@ -81,19 +81,28 @@ final class MariaDb {
 
     /** A database of its own. */
     static String newUrl() {
+        return createDatabase(PORT);
+    }
+
+    /** Returns a database on another server, which no other test uses. That server also ends with the process. */
+    static String newUrlOnOwnServer() {
+        return createDatabase(started());
+    }
+
+    private static String createDatabase(int port) {
         String name = "d" + UUID.randomUUID().toString().replace("-", "");
-        try (Connection connection = DriverManager.getConnection(url(""));
+        try (Connection connection = DriverManager.getConnection(url(port, ""));
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE DATABASE " + name);
         } catch (SQLException failure) {
             throw new IllegalStateException(failure);
         }
-        return url(name);
+        return url(port, name);
     }
 
-    private static String url(String database) {
+    private static String url(int port, String database) {
         return MySql.replacesMariaDb()
-                ? MySql.url(PORT, database)
-                : "jdbc:mariadb://127.0.0.1:" + PORT + "/" + database + "?user=root";
+                ? MySql.url(port, database)
+                : "jdbc:mariadb://127.0.0.1:" + port + "/" + database + "?user=root";
     }
 }

@@ -160,6 +160,11 @@ public enum TestDatabase {
     /** The same on a server that the tests start. */
     abstract String newLocalUrl();
 
+    /** Returns a new database of {@link #MARIADB}. It has its own server, unless the tests use an {@link ExternalDatabase}. */
+    public static String newUrlOfUnsharedMariaDb() {
+        return ExternalDatabase.inPlaceOf(MARIADB).map(ExternalDatabase::newUrl).orElseGet(MariaDb::newUrlOnOwnServer);
+    }
+
     /** Whether the tests are to run on this database, given {@code -Djdbc.url} and {@code -Dmysqld}. */
     public boolean isWanted() {
         return ExternalDatabase.isConfigured()

@@ -7,6 +7,8 @@ import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +24,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javax.sql.DataSource;
 
+import io.agroal.api.AgroalDataSource;
 import io.idempotent.Recovery;
 import io.idempotent.internal.protocol.store.KeyHint;
 import io.idempotent.internal.store.sql.AbstractSqlTest;
@@ -45,6 +49,7 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.TestDatabase;
@@ -71,7 +76,11 @@ class MigrationTest extends AbstractSqlTest {
     void releasedTables() throws Exception {
         warnings.clear();
         dropTables();
-        run("io/idempotent/internal/sql/" + fixture.dialect().name() + "/schema.sql");
+        run(originalScript());
+    }
+
+    private String originalScript() {
+        return "io/idempotent/internal/sql/" + fixture.dialect().name() + "/schema.sql";
     }
 
     private void dropTables() {
@@ -84,16 +93,30 @@ class MigrationTest extends AbstractSqlTest {
     }
 
     private void run(String script) throws Exception {
+        readStatements(script).forEach(server()::execute);
+    }
+
+    private void run(Statement statement, String script) throws Exception {
+        for (String ddl : readStatements(script)) {
+            statement.execute(ddl);
+        }
+    }
+
+    private List<String> readStatements(String script) throws Exception {
         try (InputStream text = getClass().getClassLoader().getResourceAsStream(script)) {
             String ddl = new String(text.readAllBytes(), StandardCharsets.UTF_8).replaceAll("(?m)^--.*$", "");
-            List.of(ddl.split(";", -1)).stream()
+            return List.of(ddl.split(";", -1)).stream()
                     .filter(statement -> !statement.isBlank())
-                    .forEach(server()::execute);
+                    .toList();
         }
     }
 
     private SqlStore started(SchemaMode mode) {
-        SqlDatabase started = fixture.database(SqlFixture.LONG_TIMEOUTS);
+        return started(server().dataSource(), mode);
+    }
+
+    private SqlStore started(DataSource pool, SchemaMode mode) {
+        SqlDatabase started = fixture.database(pool, SqlFixture.LONG_TIMEOUTS);
         assertThat(SqlBackend.problems(started, mode, MAX_RESULT, warnings::add))
                 .isEmpty();
         return new SqlStore(started);
@@ -496,19 +519,37 @@ class MigrationTest extends AbstractSqlTest {
         started(SchemaMode.CREATE);
         assertThat(warnings).isEmpty();
         if (database == TestDatabase.MARIADB) {
-            assertThat(mergeThreshold()).isEqualTo(50);
-            run(script("migration-3.sql"));
-            assertThat(mergeThreshold()).isEqualTo(40);
-            dropTables();
-            started(SchemaMode.CREATE);
-            assertThat(mergeThreshold()).isEqualTo(40);
+            assertMergeThresholds();
+        }
+    }
+
+    /**
+     * MariaDB's catalog keeps the default threshold for about one in two hundred indexes, depending on how many indexes
+     * the server has. So this check needs a server on which no other test creates tables.
+     */
+    private void assertMergeThresholds() throws Exception {
+        try (AgroalDataSource pool = JtaServer.pool(TestDatabase.newUrlOfUnsharedMariaDb(), 4);
+                Connection connection = pool.getConnection();
+                Statement statement = connection.createStatement()) {
+            run(statement, originalScript());
+            started(pool, SchemaMode.CREATE);
+            assertThat(readMergeThreshold(statement)).isEqualTo(50);
+            run(statement, script("migration-3.sql"));
+            assertThat(readMergeThreshold(statement)).isEqualTo(40);
+            statement.execute("DROP TABLE idempotency_reservation, idempotency_lease, idempotency_series");
+            started(pool, SchemaMode.CREATE);
+            assertThat(readMergeThreshold(statement)).isEqualTo(40);
         }
     }
 
     /** Returns the highest value that InnoDB applies to an index of the reservation table. */
-    private long mergeThreshold() {
+    private long readMergeThreshold(Statement statement) throws SQLException {
         String catalog = "information_schema.innodb_" + (database.isMySql() ? "" : "sys_");
-        return server().number("SELECT MAX(merge_threshold) FROM " + catalog + "indexes JOIN " + catalog
-                + "tables t USING (table_id) WHERE t.name = CONCAT(DATABASE(), '/idempotency_reservation')");
+        try (ResultSet highest =
+                statement.executeQuery("SELECT MAX(merge_threshold) FROM " + catalog + "indexes JOIN " + catalog
+                        + "tables t USING (table_id) WHERE t.name = CONCAT(DATABASE(), '/idempotency_reservation')")) {
+            highest.next();
+            return highest.getLong(1);
+        }
     }
 }
