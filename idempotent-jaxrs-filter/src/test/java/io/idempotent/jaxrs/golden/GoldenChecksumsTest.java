@@ -52,7 +52,11 @@ class GoldenChecksumsTest {
             entry("7fd1cb28", "094d8ee4d313b8516aec344afe67b7c6b02cd44b0f321e5a5724a49b851e3bbd"),
             entry("7fd1cb28-level-1.3", "290e11824ed85eb8d502801eec16921cc765c89c60a9e418bf8bd6eb7bf298d1"),
             entry("7fd1cb28-encrypted", "1a16698d12ce64c548179fb224762e60864925e8c083673009934cd93f2e724c"),
-            entry("7fd1cb28-drafts", "8ed43f58451d31555cd0cb49d7fadf158df590b48c290aa5cde61b122817118c"));
+            entry("7fd1cb28-drafts", "8ed43f58451d31555cd0cb49d7fadf158df590b48c290aa5cde61b122817118c"),
+            entry("1842af6d", "67318c28f45fba65938d6a274adcd1a74b594a9bf22ccade59c4ba442b9d6c99"),
+            entry("1842af6d-level-1.3", "f8f85d66fdb60540f6c7562a02e64472b6a757a9a51953d0d746f75695477644"),
+            entry("1842af6d-encrypted", "040b571f9da1358bdae1650495f72b1a99c217f81d0371218d9c3bf794db9d89"),
+            entry("1842af6d-drafts", "ad2d516e45b032a709f6a49e0dc8348e21264f68179b095287da3b331654583b"));
 
     @Test
     void noFile_isChangedOrRemoved() throws Exception {
