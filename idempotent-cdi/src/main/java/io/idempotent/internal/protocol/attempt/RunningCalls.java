@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.idempotent.internal.protocol.state.TransactionState;
@@ -22,6 +23,12 @@ public final class RunningCalls {
     private final Set<Attempt> attempts = threads.keySet();
     private final OpenRequests requests = new OpenRequests();
     private final RunningJobs jobs = new RunningJobs();
+    private final Consumer<Attempt> onEnd;
+
+    /** Creates an instance that passes each attempt to {@code onEnd} when it has ended or was abandoned. */
+    public RunningCalls(Consumer<Attempt> onEnd) {
+        this.onEnd = onEnd;
+    }
 
     public void add(Attempt attempt) {
         threads.put(attempt, Thread.currentThread());
@@ -31,11 +38,17 @@ public final class RunningCalls {
     void remove(Attempt attempt) {
         attempts.remove(attempt);
         jobs.remove(attempt);
+        onEnd.accept(attempt);
     }
 
     /** Removes the attempts that have lost their key or exceeded {@code maximumHold}, since they may never end. */
     public void dropAbandoned() {
-        attempts.removeIf(attempt -> !attempt.isRenewable());
+        for (Attempt attempt : attempts) {
+            if (!attempt.isRenewable()) {
+                attempts.remove(attempt);
+                onEnd.accept(attempt);
+            }
+        }
     }
 
     /**

@@ -15,6 +15,7 @@ import io.idempotent.TransactionLostException;
 import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.protocol.store.MisconfiguredStoreException;
 import io.idempotent.internal.protocol.store.StaleSnapshotException;
+import io.idempotent.internal.support.settings.Message;
 import io.idempotent.spi.Acquisition;
 
 /** Creates the exceptions with which a call is rejected before its method runs. */
@@ -27,6 +28,11 @@ final class CallRejections {
                     + " or SERIALIZABLE). That transaction cannot see what the other call wrote, so it is rolled back, and"
                     + " the method did not run. Retry in a new transaction, which gets the result. To avoid this, use READ"
                     + " COMMITTED, or REQUIRES_NEW on the method.";
+    private static final String STALE_SNAPSHOT_OF_LOCK =
+            "another call has held this lock since the caller's transaction took its snapshot (REPEATABLE READ or"
+                    + " SERIALIZABLE). The method could overwrite that call's changes, so it did not run, and the"
+                    + " transaction is rolled back. " + LockClaims.REMEDY + " (" + Message.LOCK_NEWER_THAN_SNAPSHOT.id()
+                    + ").";
 
     private CallRejections() {}
 
@@ -80,8 +86,12 @@ final class CallRejections {
         return TransactionLostException.rolledBack(
                 call.operation().name(),
                 StaleSnapshotException.in(reply).isPresent()
-                        ? STALE_SNAPSHOT
+                        ? describeStaleSnapshot(call)
                         : "its key could not be claimed in the caller's transaction, which is rolled back. The method did not run.",
                 reply.cause().orElse(null));
+    }
+
+    private static String describeStaleSnapshot(Call call) {
+        return call.definition().isLock() ? STALE_SNAPSHOT_OF_LOCK : STALE_SNAPSHOT;
     }
 }

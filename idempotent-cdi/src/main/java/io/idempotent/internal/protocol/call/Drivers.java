@@ -27,7 +27,7 @@ import io.idempotent.internal.protocol.state.Transaction;
 public final class Drivers {
     private final Waiters waiting;
     private final AttemptStack stack = new AttemptStack();
-    private final RunningCalls running = new RunningCalls();
+    private final RunningCalls running;
     private final Ticks ticks;
     private final SyncDriver sync;
     private final AsyncDriver async;
@@ -55,6 +55,8 @@ public final class Drivers {
             Supplier<Optional<JoinedCalls>> joinedCalls) {
         UnreleasedKeys unreleased = new UnreleasedKeys(background, ticker);
         renewals.afterEachRound(unreleased::retry);
+        WaitingLines lines = new WaitingLines(ticker);
+        this.running = new RunningCalls(lines::ended);
         this.waiting = waiting;
         this.ticks = new Ticks(ticker);
         OutcomeRecorder recorder = new OutcomeRecorder(renewals, background, events, unreleased, running, ticks);
@@ -63,8 +65,9 @@ public final class Drivers {
         RecordReads reads = new RecordReads(background);
         TransactionWaiters inTransaction =
                 new TransactionWaiters(waiting, reads, new WaitingClaims(background, ticker));
-        StoreClient store = new StoreClient(recorder, new SkipCheck(unreleased, reads), ticks, ticker);
-        DuplicateWait duplicates = new DuplicateWait(store, waiting, inTransaction, stack, running);
+        StoreClient store =
+                new StoreClient(recorder, new SkipCheck(unreleased, reads), new LockClaims(reads), ticks, ticker);
+        DuplicateWait duplicates = new DuplicateWait(store, lines, waiting, inTransaction, stack, running);
         AttemptStarter starter = new AttemptStarter(renewals, recorder, unreleased, ticker);
         Gate gate = new Gate(transactions, stack, store, duplicates, starter, running, ticker, events);
 

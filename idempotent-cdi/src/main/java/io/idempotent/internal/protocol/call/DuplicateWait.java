@@ -12,9 +12,11 @@ import io.idempotent.WhenInProgress;
 import io.idempotent.internal.protocol.attempt.CommitPoint;
 import io.idempotent.internal.protocol.attempt.RunningCalls;
 import io.idempotent.internal.protocol.operation.Call;
+import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.protocol.state.Transaction;
 import io.idempotent.internal.protocol.store.RecordWatch;
+import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
 import io.idempotent.internal.value.outcome.OutcomeWithResponse;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
@@ -26,6 +28,7 @@ import io.idempotent.spi.Owner;
  */
 final class DuplicateWait {
     private final StoreClient store;
+    private final WaitingLines lines;
     private final Waiters waiters;
     private final TransactionWaiters waitersInTransaction;
     private final AttemptStack stack;
@@ -34,11 +37,13 @@ final class DuplicateWait {
 
     DuplicateWait(
             StoreClient store,
+            WaitingLines lines,
             Waiters waiters,
             TransactionWaiters waitersInTransaction,
             AttemptStack stack,
             RunningCalls running) {
         this.store = store;
+        this.lines = lines;
         this.waiters = waiters;
         this.waitersInTransaction = waitersInTransaction;
         this.stack = stack;
@@ -59,13 +64,35 @@ final class DuplicateWait {
     }
 
     /**
-     * Waits if the reply {@code first} to a reservation shows a call that is worth waiting for. Returns the store's last
-     * reply, which is {@code first} if there was no wait.
+     * Returns the call's place in the line for its key. The callers of a lock line up so that none is overtaken.
+     * Duplicates line up only inside a transaction of the store's database, where their claims could block each other.
      */
-    Acquisition afterReservation(Call call, Optional<Transaction> transaction, Acquisition first, long askedAt) {
+    Place enterLine(Call call, boolean isInTransaction) {
+        Definition definition = call.definition();
+        if (!definition.waitsInTransaction() || definition.hasPeriod()) {
+            return Place.None.INSTANCE;
+        }
+        boolean linesUp = definition.isLock()
+                || (isInTransaction && RecordWatch.of(call.operation().store()).isPresent());
+        if (!linesUp) {
+            return Place.None.INSTANCE;
+        }
+        Place place = lines.enter(call.digest(), definition.isLock());
+        if (!place.isTurn() && wouldWaitForItself(call)) {
+            place.close();
+            return Place.None.INSTANCE;
+        }
+        return place;
+    }
+
+    /** Reserves the key, and waits if the reply shows a call that is worth waiting for. Returns the last reply. */
+    Acquisition reserve(Call call, Optional<Transaction> transaction, Owner owner, Place place, long askedAt) {
+        Supplier<Acquisition> again = () -> store.reserveAgain(call, askedAt);
+        Turn turn = new Turn(place, () -> store.reserveInTurn(call, owner, askedAt));
+        Acquisition first = turn.begin();
         if (transaction.isPresent()) {
             return waitsInTransaction(call, first)
-                    ? awaitIn(transaction.get(), call, first, false, released -> store.reserveAgain(call, askedAt))
+                    ? awaitIn(transaction.get(), call, turn, first, false, seen -> again.get())
                     : first;
         }
         if (first instanceof Acquisition.InProgress) {
@@ -80,24 +107,31 @@ final class DuplicateWait {
         return waiters.waitUntil(
                 call.operation().warnings(),
                 limit.get(),
+                turn,
                 holdBackUntilSent(call, first),
-                () -> holdBackUntilSent(call, store.reserveAgain(call, askedAt)));
+                () -> holdBackUntilSent(call, turn.resumeAsking(again)),
+                () -> true);
     }
 
-    /** Returns the reply "in progress" if the call is to wait before it claims its key at all. */
-    Optional<Acquisition> beforeClaim(Call call) {
-        return WaitingClaims.appliesTo(call) && !wouldWaitForItself(call)
+    /** Claims the key, unless the call is to wait before it does so. The reply is then "in progress". */
+    Acquisition claimInTurn(Call call, Transaction transaction, Owner owner) {
+        if (!transaction.isActive()) {
+            // The transaction has timed out while the call stood in line.
+            throw CommitPoint.lost(call.operation().name());
+        }
+        Optional<Acquisition> running = WaitingClaims.appliesTo(call) && !wouldWaitForItself(call)
                 ? waitersInTransaction.runningCall(call)
                 : Optional.empty();
+        return running.orElseGet(() -> store.claim(call, owner));
     }
 
     /**
      * Waits if the reply {@code first} to a claim shows a call that is worth waiting for. Returns the store's last
      * reply, or empty if there was no wait.
      */
-    Optional<Acquisition> afterClaim(Call call, Transaction transaction, Acquisition first) {
+    Optional<Acquisition> afterClaim(Call call, Transaction transaction, Turn turn, Acquisition first) {
         return waitsInTransaction(call, first)
-                ? Optional.of(awaitIn(transaction, call, first, true, released -> store.claimAgain(call, released)))
+                ? Optional.of(awaitIn(transaction, call, turn, first, true, seen -> store.claimAgain(call, seen)))
                 : Optional.empty();
     }
 
@@ -122,7 +156,7 @@ final class DuplicateWait {
 
     private boolean waitsInTransaction(Call call, Acquisition first) {
         return call.definition().waitsInTransaction()
-                && TransactionWaiters.canOutwait(holdBackUntilSent(call, first))
+                && TransactionWaiters.canOutwait(call, holdBackUntilSent(call, first))
                 && !wouldWaitForItself(call);
     }
 
@@ -137,12 +171,14 @@ final class DuplicateWait {
     private Acquisition awaitIn(
             Transaction transaction,
             Call call,
+            Turn turn,
             Acquisition first,
             boolean claims,
-            Function<Optional<Owner>, Acquisition> askAgain) {
+            Function<Optional<Sighting>, Acquisition> askAgain) {
         Acquisition last = waitersInTransaction.await(
                 call,
                 transaction,
+                turn,
                 holdBackUntilSent(call, first),
                 new TransactionWaiters.Retry(claims, askAgain, reply -> holdBackUntilSent(call, reply)));
         // The transaction may have timed out during the wait. An acquired key goes on to its attempt, which notices

@@ -43,7 +43,8 @@ import io.idempotent.spi.Reservation;
  *   <li>If the calling thread or its transaction already holds the key, the store is not asked.
  *   <li>Otherwise {@link StoreClient} tries to acquire the key: it reserves the key with a lease, or claims it in the
  *       caller's transaction.
- *   <li>If another call holds the key, this call may wait for that call in {@link DuplicateWait}.
+ *   <li>If another call holds the key, this call may wait for that call in {@link DuplicateWait}. It waits without
+ *       asking the store if earlier calls of this node are in line for the key.
  *   <li>The call runs only if it has acquired the key. Otherwise it gets the stored outcome, or is rejected.
  * </ol>
  */
@@ -147,20 +148,26 @@ final class Gate {
         // not acquire the key.
         Owner owner = held.map(attempt -> attempt.hold().owner()).orElseGet(Owner::fresh);
         boolean mayWait = entry != Entry.BATCH_ITEM || transaction.isEmpty();
-        return DuplicateWait.retainOutcomeWhileWaiting(
-                call,
-                () -> joins && entry != Entry.RESERVING_CALL && call.operation().recordsInTransaction()
-                        ? claim(call, transaction.get(), owner, mayWait)
-                        : reserve(call, transaction, owner, mayWait));
+        boolean claims =
+                joins && entry != Entry.RESERVING_CALL && call.operation().recordsInTransaction();
+        try (Place place = mayWait ? waiting.enterLine(call, transaction.isPresent()) : Place.None.INSTANCE) {
+            Decision decision = DuplicateWait.retainOutcomeWhileWaiting(
+                    call,
+                    () -> claims
+                            ? claim(call, transaction.orElseThrow(), owner, place, mayWait)
+                            : reserve(call, transaction, owner, place, mayWait));
+            if (decision instanceof Decision.Run run) {
+                place.handTo(run.attempt());
+            }
+            return decision;
+        }
     }
 
     /** Reserves the key with a lease. The reservation is stored before the method runs, and survives its rollback. */
-    private Decision reserve(Call call, Optional<Transaction> transaction, Owner owner, boolean mayWait) {
+    private Decision reserve(Call call, Optional<Transaction> transaction, Owner owner, Place place, boolean mayWait) {
         long askedAt = ticker.getAsLong();
-        Acquisition reply = store.reserve(call, owner);
-        if (mayWait) {
-            reply = waiting.afterReservation(call, transaction, reply, askedAt);
-        }
+        Acquisition reply =
+                mayWait ? waiting.reserve(call, transaction, owner, place, askedAt) : store.reserve(call, owner);
         if (reply instanceof Acquisition.Acquired acquired) {
             return new Decision.Run(starter.beginReserved(call, acquired, askedAt), acquired.tookOver());
         }
@@ -171,14 +178,16 @@ final class Gate {
      * Claims the key in the caller's transaction, which the method joins. The record then commits or rolls back with
      * that transaction.
      */
-    private Decision claim(Call call, Transaction transaction, Owner owner, boolean mayWait) {
+    private Decision claim(Call call, Transaction transaction, Owner owner, Place place, boolean mayWait) {
         if (call.operation().reconciles()) {
             throw CallRejections.reconcilesInCallersTransaction(call);
         }
         long askedAt = ticker.getAsLong();
-        Optional<Acquisition> inProgress = mayWait ? waiting.beforeClaim(call) : Optional.empty();
-        Acquisition reply = inProgress.orElseGet(() -> store.claim(call, owner));
-        Optional<Acquisition> afterWait = mayWait ? waiting.afterClaim(call, transaction, reply) : Optional.empty();
+        Turn turn = new Turn(
+                place, () -> mayWait ? waiting.claimInTurn(call, transaction, owner) : store.claim(call, owner));
+        Acquisition reply = turn.begin();
+        Optional<Acquisition> afterWait =
+                mayWait ? waiting.afterClaim(call, transaction, turn, reply) : Optional.empty();
         return afterWait.isPresent()
                 ? concludeClaim(call, transaction, afterWait.get(), ticker.getAsLong())
                 : concludeClaim(call, transaction, reply, askedAt);

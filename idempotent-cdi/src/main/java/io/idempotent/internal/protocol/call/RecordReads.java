@@ -12,10 +12,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 import io.idempotent.internal.protocol.store.RecordWatch;
 import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
-import io.idempotent.spi.Reservation;
 
 /**
  * Reads committed records for threads that are inside a transaction. Such a thread may hold a connection. If it asked an
@@ -23,8 +24,14 @@ import io.idempotent.spi.Reservation;
  * and the caller waits only for a limited time. Each database has one read at a time. Thread-safe.
  */
 final class RecordReads {
+    private static final Duration PROMPT = Duration.ofMillis(500);
+
+    /** After a late read, calls that can do without one skip it for this time, so that a full pool delays few of them. */
+    private static final Duration BACK_OFF = Duration.ofSeconds(10);
+
     private final Executor background;
     private final Map<RecordWatch, Read> running = new ConcurrentHashMap<>();
+    private final Map<RecordWatch, Long> lateAt = new ConcurrentHashMap<>();
 
     private record Read(long startedAt, CompletableFuture<Optional<Sighting>> result) {}
 
@@ -33,32 +40,52 @@ final class RecordReads {
     }
 
     /**
-     * Reads the record of a key. Returns empty if the read fails, or if this read or the one that it queues behind has
-     * taken longer than {@code timeout}, which usually means that the pool has no free connection.
+     * Runs a read of the given database. Returns empty if the read fails, or if this read or the one that it queues
+     * behind has taken longer than {@code timeout}, which usually means that the pool has no free connection.
      */
-    Optional<Sighting> read(RecordWatch watch, Reservation reservation, Duration timeout) {
+    Optional<Sighting> read(RecordWatch watch, Supplier<Optional<Sighting>> reading, Duration timeout) {
+        return readUntil(watch, reading, read -> read.startedAt() + timeout.toNanos());
+    }
+
+    /** Runs a read that the caller can do without. Returns empty if it fails, or if it is not expected to be prompt. */
+    Optional<Sighting> readPromptly(RecordWatch watch, Supplier<Optional<Sighting>> reading) {
+        long begin = System.nanoTime();
+        lateAt.values().removeIf(time -> begin - time > BACK_OFF.toNanos());
+        if (lateAt.containsKey(watch)) {
+            return Optional.empty();
+        }
+        long deadline = begin + PROMPT.toNanos();
+        Optional<Sighting> seen = readUntil(watch, reading, any -> deadline);
+        if (System.nanoTime() - deadline >= 0 && seen.isEmpty()) {
+            lateAt.put(watch, System.nanoTime());
+        }
+        return seen;
+    }
+
+    private Optional<Sighting> readUntil(
+            RecordWatch watch, Supplier<Optional<Sighting>> reading, ToLongFunction<Read> deadline) {
         Read own = new Read(System.nanoTime(), new CompletableFuture<>());
         try {
             for (Read other = running.putIfAbsent(watch, own); other != null; other = running.putIfAbsent(watch, own)) {
-                if (await(other, timeout).isEmpty()) {
+                if (await(other, deadline).isEmpty()) {
                     return Optional.empty();
                 }
                 own = new Read(System.nanoTime(), own.result());
             }
-            start(watch, reservation, own);
-            return await(own, timeout);
+            start(watch, reading, own);
+            return await(own, deadline);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return Optional.empty();
         }
     }
 
-    private void start(RecordWatch watch, Reservation reservation, Read read) {
+    private void start(RecordWatch watch, Supplier<Optional<Sighting>> reading, Read read) {
         try {
             background.execute(() -> {
                 Optional<Sighting> found = Optional.empty();
                 try {
-                    found = watch.read(reservation);
+                    found = reading.get();
                 } finally {
                     end(watch, read, found);
                 }
@@ -73,9 +100,9 @@ final class RecordReads {
         read.result().complete(found);
     }
 
-    private static Optional<Sighting> await(Read read, Duration timeout) throws InterruptedException {
+    private static Optional<Sighting> await(Read read, ToLongFunction<Read> deadline) throws InterruptedException {
         try {
-            return read.result().get(read.startedAt() + timeout.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
+            return read.result().get(deadline.applyAsLong(read) - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException noResult) {
             return Optional.empty();
         }

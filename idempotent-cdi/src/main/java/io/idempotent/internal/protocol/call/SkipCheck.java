@@ -3,6 +3,7 @@
 package io.idempotent.internal.protocol.call;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
@@ -104,8 +105,8 @@ final class SkipCheck {
             return reply;
         }
         Sighting seen = RecordWatch.of(call.operation().store())
-                .flatMap(watch -> reads.read(watch, call.reservation(Owner.fresh()), READ_TIMEOUT))
-                .orElseGet(Sighting.Free::new);
+                .flatMap(watch -> reads.read(watch, () -> watch.read(call.reservation(Owner.fresh())), READ_TIMEOUT))
+                .orElseGet(() -> new Sighting.Free(Optional.empty()));
         if (seen instanceof Sighting.Released released && released.hasSucceeded()) {
             return new Acquisition.InProgress(call.definition().retryAfter());
         }

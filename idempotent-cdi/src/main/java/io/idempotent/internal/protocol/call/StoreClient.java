@@ -7,18 +7,24 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.internal.protocol.attempt.OutcomeRecorder;
 import io.idempotent.internal.protocol.job.Ticks;
 import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.protocol.store.DatabaseStore;
+import io.idempotent.internal.protocol.store.InPlaceClaims;
+import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
 import io.idempotent.internal.protocol.store.KeyHint;
 import io.idempotent.internal.protocol.store.LayeredStore;
 import io.idempotent.internal.protocol.store.RecordWatch;
+import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
+import io.idempotent.internal.protocol.store.UnknownEnd;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Owner;
+import io.idempotent.spi.Reservation;
 
 /**
  * Calls the store to acquire the key of a call, and returns the store's reply. A key is either <em>reserved</em> with a
@@ -27,13 +33,15 @@ import io.idempotent.spi.Owner;
 final class StoreClient {
     private final OutcomeRecorder recorder;
     private final SkipCheck skips;
+    private final LockClaims locks;
     private final Ticks jobs;
     private final LongSupplier ticker;
     private final Clock clock = Clock.systemUTC();
 
-    StoreClient(OutcomeRecorder recorder, SkipCheck skips, Ticks jobs, LongSupplier ticker) {
+    StoreClient(OutcomeRecorder recorder, SkipCheck skips, LockClaims locks, Ticks jobs, LongSupplier ticker) {
         this.recorder = recorder;
         this.skips = skips;
+        this.locks = locks;
         this.jobs = jobs;
         this.ticker = ticker;
     }
@@ -57,14 +65,23 @@ final class StoreClient {
         return EarlierRecords.recheckMismatch(store, call, reply);
     }
 
+    /** Does the same as {@link #reserve} for a call that may have stood in line since {@code askedAt}. */
+    Acquisition reserveInTurn(Call call, Owner owner, long askedAt) {
+        return afterWaiting(askedAt, () -> reserve(call, owner));
+    }
+
     /**
      * Asks the store again for the key on behalf of a waiting duplicate. Each try uses a new owner id, so that the
-     * store does not mistake it for a repetition of an earlier try. If the key is acquired, the lease counts from this
-     * try, and not from the start of the wait.
+     * store does not mistake it for a repetition of an earlier try.
      */
     Acquisition reserveAgain(Call call, long askedAt) {
+        return afterWaiting(askedAt, () -> reserveIn(call.operation().store(), call, Owner.fresh()));
+    }
+
+    /** If the key is acquired, lets the lease count from this try, and not from the start of the wait. */
+    private Acquisition afterWaiting(long askedAt, Supplier<Acquisition> reserving) {
         Duration waited = Duration.ofNanos(ticker.getAsLong() - askedAt);
-        Acquisition reply = reserveIn(call.operation().store(), call, Owner.fresh());
+        Acquisition reply = reserving.get();
         return reply instanceof Acquisition.Acquired acquired
                 ? new Acquisition.Acquired(acquired.hold(), acquired.tookOver(), waited.plus(acquired.waited()))
                 : reply;
@@ -72,14 +89,29 @@ final class StoreClient {
 
     /** Claims the call's key in the caller's transaction, or finds the record that another call has left. */
     Acquisition claim(Call call, Owner owner) {
+        IdempotencyStore store = call.operation().store();
         if (SkipCheck.appliesTo(call)) {
             // A failed attempt may have left a claim that a background thread is about to release. Wait for that
             // release, or this call would be skipped as "in progress" although nothing runs. Other calls do
             // not wait here, because waiting occupies a connection, and a rejection loses nothing.
             recorder.awaitEnd(call);
-            return skips.pastSnapshot(call, skips.verified(call, store -> claimIn(store, call, owner)));
+            Acquisition reply = skips.verified(call, layer -> claimIn(layer, call, owner));
+            return skips.pastSnapshot(call, verifyIfLock(call, owner, reply));
         }
-        return claimIn(call.operation().store(), call, owner);
+        if (call.definition().isLock() && call.definition().waitsInTransaction()) {
+            return locks.claimToWait(call, owner, () -> claimIn(store, call, owner));
+        }
+        return verifyIfLock(call, owner, claimIn(store, call, owner));
+    }
+
+    private Acquisition verifyIfLock(Call call, Owner owner, Acquisition reply) {
+        return call.definition().isLock()
+                ? locks.verify(
+                        call,
+                        owner,
+                        reply,
+                        () -> claimIn(LayeredStore.innermost(call.operation().store()), call, owner))
+                : reply;
     }
 
     private Acquisition claimIn(IdempotencyStore store, Call call, Owner owner) {
@@ -95,14 +127,39 @@ final class StoreClient {
     /**
      * Tries again to claim a key that was taken.
      *
-     * @param released the attempt that has released the key, if that is known
+     * @param seen the key's committed record, if it has just been read
      */
-    Acquisition claimAgain(Call call, Optional<Owner> released) {
+    Acquisition claimAgain(Call call, Optional<Sighting> seen) {
         IdempotencyStore store = call.operation().store();
         Optional<RecordWatch> watch = RecordWatch.of(store);
-        return released.isPresent() && watch.isPresent()
-                ? watch.get().claimAfter(released.get(), call.reservation(Owner.fresh()), call.completionAtClaim(clock))
+        if (seen.isEmpty() || seen.get() instanceof Sighting.Taken || watch.isEmpty()) {
+            return claimIn(store, call, Owner.fresh());
+        }
+        Reservation wanted = call.reservation(Owner.fresh());
+        boolean isLock = call.definition().isLock();
+        Optional<InPlaceClaims> inPlace = findInPlaceClaims(call, watch.get());
+        if (inPlace.isPresent() && (isLock || seen.get().oldRow().isPresent())) {
+            // A duplicate runs only if the earlier calls have had no effect, so its snapshot misses none of their
+            // writes.
+            SnapshotRule rule = isLock ? LockClaims.ruleOf(call) : new SnapshotRule.Ignore();
+            return inPlace.get()
+                    .claimSighted(seen.get(), wanted, call.completionAtClaim(clock), rule)
+                    .orElse(UnknownEnd.IN_PROGRESS);
+        }
+        return seen.get() instanceof Sighting.Released released
+                ? watch.get().claimAfter(released.row().owner(), wanted, call.completionAtClaim(clock))
                 : claimIn(store, call, Owner.fresh());
+    }
+
+    /** Reads the key's committed record for {@link #claimAgain}. The calling thread must be outside any transaction. */
+    static Optional<Sighting> readToClaim(Call call, RecordWatch watch) {
+        Reservation wanted = call.reservation(Owner.fresh());
+        Optional<InPlaceClaims> inPlace = findInPlaceClaims(call, watch);
+        return inPlace.isPresent() ? inPlace.get().prepare(wanted) : watch.read(wanted);
+    }
+
+    private static Optional<InPlaceClaims> findInPlaceClaims(Call call, RecordWatch watch) {
+        return watch.inPlaceClaims().filter(any -> !call.definition().hasPeriod());
     }
 
     /** Claims the keys of one operation's calls at once. Returns empty if their store cannot do that. */

@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import io.idempotent.internal.protocol.attempt.GuardedTransaction;
@@ -38,7 +40,8 @@ final class TransactionWaiters {
 
     /**
      * The maximum number of duplicates that wait at once for a store without a database. The library cannot observe
-     * their pool, so the number is well below the size of any usual pool.
+     * their pool, so the number is well below the size of any usual pool. Further callers of a lock wait only while that
+     * lock keeps changing hands, which shows that its holders get their connections.
      */
     private static final int MAX_UNOBSERVED = 4;
 
@@ -60,18 +63,23 @@ final class TransactionWaiters {
      * How a duplicate asks for its key again.
      *
      * @param claims whether it claims the key in its caller's transaction, instead of reserving it
-     * @param ask asks the store; the argument is the attempt that has released the key, if that is known
+     * @param ask asks the store; the argument is the key's committed record, if it has just been read
      * @param untilSent turns a success into "in progress" while the HTTP response of the first call is still to come
      */
-    record Retry(boolean claims, Function<Optional<Owner>, Acquisition> ask, UnaryOperator<Acquisition> untilSent) {
+    record Retry(boolean claims, Function<Optional<Sighting>, Acquisition> ask, UnaryOperator<Acquisition> untilSent) {
         Acquisition askAgain() {
             return untilSent.apply(ask.apply(Optional.empty()));
         }
     }
 
     /** Returns whether waiting can turn this reply of the store into a result. */
-    static boolean canOutwait(Acquisition reply) {
-        return reply instanceof Acquisition.InProgress || StaleSnapshotException.isSurvived(reply);
+    static boolean canOutwait(Call call, Acquisition reply) {
+        return reply instanceof Acquisition.InProgress || hidesResult(call, reply);
+    }
+
+    /** Returns whether a stale snapshot may hide a result that a read from outside can replay. A lock has no result. */
+    private static boolean hidesResult(Call call, Acquisition reply) {
+        return StaleSnapshotException.isSurvived(reply) && !call.definition().isLock();
     }
 
     /** See {@link WaitingClaims#runningCall}. */
@@ -80,16 +88,12 @@ final class TransactionWaiters {
     }
 
     /** Waits up to the call's {@code waitLimit} after the reply {@code first}, and returns the last reply. */
-    Acquisition await(Call call, Transaction transaction, Acquisition first, Retry retry) {
+    Acquisition await(Call call, Transaction transaction, Turn turn, Acquisition first, Retry retry) {
         Optional<RecordWatch> watch = RecordWatch.of(call.operation().store());
         if (watch.isEmpty()) {
-            return awaitUnobserved(call, transaction, first, retry);
+            return awaitUnobserved(call, transaction, turn, first, retry);
         }
-        if (retry.claims() && GuardedTransaction.checked(call, watch.get()::blocksFirstCall)) {
-            warn(call, "at SERIALIZABLE this database lets its transaction block the first call. Use READ COMMITTED");
-            return first;
-        }
-        Wait wait = new Wait(call, transaction, watch.get(), retry);
+        Wait wait = new Wait(call, transaction, turn, watch.get(), retry);
         queue.add(wait);
         try {
             return wait.run(first);
@@ -98,22 +102,31 @@ final class TransactionWaiters {
         }
     }
 
-    private Acquisition awaitUnobserved(Call call, Transaction transaction, Acquisition first, Retry retry) {
-        if (!unobserved.tryAcquire()) {
-            warn(call, MAX_UNOBSERVED + " others are waiting, the most for a store without a datasource. Retry it");
-            return first;
-        }
+    private Acquisition awaitUnobserved(Call call, Transaction transaction, Turn turn, Acquisition first, Retry retry) {
+        AtomicBoolean hasPermit = new AtomicBoolean();
+        BooleanSupplier mayWait = () -> {
+            hasPermit.set(hasPermit.get() || unobserved.tryAcquire());
+            return hasPermit.get() || turn.place().hasMovedWithin(MAX_STALL.dividedBy(2));
+        };
+        Supplier<Acquisition> ask = retry.claims() && WaitingClaims.appliesTo(call)
+                ? () -> waitingClaims.poll(call, retry)
+                : retry::askAgain;
         try {
-            return waiters.waitUntil(
+            Acquisition last = waiters.waitUntil(
                     call.operation().warnings(),
                     call.definition().waitLimit(),
+                    turn,
                     first,
-                    retry.claims() && WaitingClaims.appliesTo(call)
-                            ? () -> waitingClaims.poll(call, retry)
-                            : retry::askAgain,
-                    transaction::isActive);
+                    () -> turn.resumeAsking(ask),
+                    () -> transaction.isActive() && mayWait.getAsBoolean());
+            if (last instanceof Acquisition.InProgress && !mayWait.getAsBoolean()) {
+                warn(call, MAX_UNOBSERVED + " others are waiting, the most for a store without a datasource. Retry it");
+            }
+            return last;
         } finally {
-            unobserved.release();
+            if (hasPermit.get()) {
+                unobserved.release();
+            }
         }
     }
 
@@ -135,31 +148,43 @@ final class TransactionWaiters {
                                 + " rows, use READ COMMITTED; otherwise suppress this warning");
     }
 
-    /** The wait of one duplicate. */
+    /** The wait of one duplicate. Only its own thread uses these methods. */
     private final class Wait {
         private final Call call;
         private final Transaction transaction;
+        private final Turn turn;
         private final RecordWatch watch;
         private final Retry retry;
         private final long begin = System.nanoTime();
-        private final AtomicBoolean hasGivenUp = new AtomicBoolean();
-        private final AtomicBoolean hadStaleSnapshot = new AtomicBoolean();
+        private boolean hasPolled;
+        private boolean hasCheckedLocks;
+        private boolean hadStaleSnapshot;
+        private boolean hasGivenUp;
+        private Optional<String> reasonToWarn = Optional.empty();
 
-        Wait(Call call, Transaction transaction, RecordWatch watch, Retry retry) {
+        Wait(Call call, Transaction transaction, Turn turn, RecordWatch watch, Retry retry) {
             this.call = call;
             this.transaction = transaction;
+            this.turn = turn;
             this.watch = watch;
             this.retry = retry;
         }
 
         Acquisition run(Acquisition first) {
-            Acquisition last = waiters.waitUntil(
-                    call.operation().warnings(),
-                    call.definition().waitLimit(),
-                    treatFirstStaleAsPending(first),
-                    () -> retry.untilSent().apply(poll()),
-                    () -> !hasGivenUp.get() && transaction.isActive());
+            Acquisition last = mayGoOn()
+                    ? waiters.waitUntil(
+                            call.operation().warnings(),
+                            call.definition().waitLimit(),
+                            turn,
+                            treatFirstStaleAsPending(first),
+                            () -> retry.untilSent().apply(treatFirstStaleAsPending(turn.resume(this::poll))),
+                            this::mayGoOn)
+                    : first;
+            if (canOutwait(call, last)) {
+                reasonToWarn.ifPresent(reason -> warn(call, reason));
+            }
             if (retry.claims()
+                    && hasPolled
                     && last instanceof Acquisition.Succeeded
                     && transaction.isActive()
                     && !GuardedTransaction.checked(call, () -> watch.isCompletedInSnapshot(call.digest()))) {
@@ -168,32 +193,53 @@ final class TransactionWaiters {
             return last;
         }
 
+        private boolean mayGoOn() {
+            if (turn.hasAsked() && !hasCheckedLocks && transaction.isActive()) {
+                hasCheckedLocks = true;
+                giveUpIfBlockingFirstCall();
+            }
+            return !hasGivenUp && transaction.isActive();
+        }
+
+        /** A lock that is claimed in place has read no row, and so blocks nobody at any isolation level. */
+        private void giveUpIfBlockingFirstCall() {
+            boolean hasReadRow = retry.claims()
+                    && !(call.definition().isLock() && watch.inPlaceClaims().isPresent());
+            if (hasReadRow && GuardedTransaction.checked(call, watch::blocksFirstCall)) {
+                hasGivenUp = true;
+                reasonToWarn = Optional.of(
+                        "at SERIALIZABLE this database lets its transaction block the first call. Use READ COMMITTED");
+            }
+        }
+
         private Acquisition poll() {
-            Duration stall = maxStall();
-            Duration left = call.definition().waitLimit().plus(LAST_READ).minusNanos(System.nanoTime() - begin);
-            boolean endsAtLimit = left.compareTo(stall) < 0;
-            Optional<Sighting> seen = reads.read(watch, call.reservation(Owner.fresh()), endsAtLimit ? left : stall);
+            hasPolled = true;
+            // Transactions that replace the same row at once can block each other, so they take turns.
+            boolean mayAsk = turn.place().mayAsk();
+            Optional<Sighting> seen = readOrGiveUp(
+                    mayAsk && retry.claims()
+                            ? () -> StoreClient.readToClaim(call, watch)
+                            : () -> watch.read(call.reservation(Owner.fresh())));
             if (seen.isEmpty()) {
-                hasGivenUp.set(true);
-                if (!endsAtLimit && !Thread.currentThread().isInterrupted()) {
-                    warn(
-                            call,
-                            "the pool had no free connection in time, or the database failed. The first call may need a connection, so enlarge the pool");
-                }
                 return UnknownEnd.IN_PROGRESS;
             }
             if (seen.get() instanceof Sighting.Taken taken && !(taken.reply() instanceof Acquisition.Refused)) {
                 return taken.reply();
             }
-            if (!isFirstForKey()) {
-                // Transactions that replace the same row at once can block each other, so they take turns.
-                return UnknownEnd.IN_PROGRESS;
+            return mayAsk ? retry.ask().apply(seen) : UnknownEnd.IN_PROGRESS;
+        }
+
+        private Optional<Sighting> readOrGiveUp(Supplier<Optional<Sighting>> reading) {
+            Duration stall = maxStall();
+            Duration left = call.definition().waitLimit().plus(LAST_READ).minusNanos(System.nanoTime() - begin);
+            boolean endsAtLimit = left.compareTo(stall) < 0;
+            Optional<Sighting> seen = reads.read(watch, reading, endsAtLimit ? left : stall);
+            hasGivenUp = seen.isEmpty();
+            if (hasGivenUp && !endsAtLimit && !Thread.currentThread().isInterrupted()) {
+                reasonToWarn = Optional.of(
+                        "the pool had no free connection in time, or the database failed. The first call may need a connection, so enlarge the pool");
             }
-            return treatFirstStaleAsPending(retry.ask()
-                    .apply(
-                            seen.get() instanceof Sighting.Released released
-                                    ? Optional.of(released.owner())
-                                    : Optional.empty()));
+            return seen;
         }
 
         /**
@@ -201,16 +247,11 @@ final class TransactionWaiters {
          * the snapshot. A second such reply stands, because that poll has then found no result to replay.
          */
         private Acquisition treatFirstStaleAsPending(Acquisition reply) {
-            return StaleSnapshotException.isSurvived(reply) && !hadStaleSnapshot.getAndSet(true)
-                    ? UnknownEnd.IN_PROGRESS
-                    : reply;
-        }
-
-        private boolean isFirstForKey() {
-            return queue.stream()
-                    .filter(wait -> wait.call.digest().equals(call.digest()))
-                    .findFirst()
-                    .equals(Optional.of(this));
+            if (hadStaleSnapshot || !hidesResult(call, reply)) {
+                return reply;
+            }
+            hadStaleSnapshot = true;
+            return UnknownEnd.IN_PROGRESS;
         }
 
         /**

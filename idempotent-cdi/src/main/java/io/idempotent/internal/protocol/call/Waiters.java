@@ -16,12 +16,12 @@ import io.idempotent.spi.Acquisition;
 
 /**
  * Lets duplicates wait until the attempt that holds their key has ended. They poll the store with growing, jittered
- * pauses, so no lost notification can leave them waiting. The time of each wait and the number of waiting threads are
- * limited. Thread-safe.
+ * pauses, so no lost notification can leave them waiting. A call that has a place in {@link WaitingLines} is also woken
+ * when its turn comes. The time of each wait and the number of waiting threads are limited. Thread-safe.
  */
 public final class Waiters {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(200);
+    static final Duration LONGEST_PAUSE = Duration.ofMillis(200);
 
     private final int most;
     private final Semaphore places;
@@ -48,18 +48,19 @@ public final class Waiters {
     }
 
     /**
-     * Polls the store until its reply is not "in progress" or the time limit is reached, and returns the last reply. If
-     * too many calls are already waiting, warns once and returns the reply {@code first} at once.
+     * Polls the store until its reply is not "in progress", the time limit is reached, or {@code goesOn} is false, and
+     * returns the last reply. If too many calls are already waiting, warns once and does not wait.
      */
-    Acquisition waitUntil(Warnings warnings, Duration limit, Acquisition first, Supplier<Acquisition> again) {
-        return waitUntil(warnings, limit, first, again, () -> true);
-    }
-
-    /** Polls the store until its reply is not "in progress", the time limit is reached, or {@code goesOn} is false. */
     Acquisition waitUntil(
-            Warnings warnings, Duration limit, Acquisition first, Supplier<Acquisition> again, BooleanSupplier goesOn) {
+            Warnings warnings,
+            Duration limit,
+            Turn turn,
+            Acquisition first,
+            Supplier<Acquisition> again,
+            BooleanSupplier goesOn) {
         if (!places.tryAcquire()) {
-            if (!limit.isZero()) {
+            Acquisition last = turn.giveUp(first);
+            if (!limit.isZero() && last instanceof Acquisition.InProgress) {
                 warnings.once(
                         Message.TOO_MANY_WAITING,
                         "a call was rejected before its waitLimit, because " + most
@@ -68,29 +69,31 @@ public final class Waiters {
                                 + " idempotent.max-waiting-calls, but keep"
                                 + " it below the server's number of request threads");
             }
-            return first;
+            return last;
         }
         try {
-            return poll(ticker.getAsLong() + limit.toNanos(), first, again, goesOn);
+            return poll(ticker.getAsLong() + limit.toNanos(), turn, first, again, goesOn);
         } finally {
             places.release();
         }
     }
 
-    private Acquisition poll(long deadline, Acquisition first, Supplier<Acquisition> again, BooleanSupplier goesOn) {
+    private Acquisition poll(
+            long deadline, Turn turn, Acquisition first, Supplier<Acquisition> again, BooleanSupplier goesOn) {
         Acquisition last = first;
         Duration next = FIRST_PAUSE;
         for (long left = deadline - ticker.getAsLong();
                 last instanceof Acquisition.InProgress && left > 0 && goesOn.getAsBoolean();
                 left = deadline - ticker.getAsLong()) {
-            pause.accept(Duration.ofNanos(Math.min(left, addJitter(next))));
+            Duration wanted = turn.place().choosePause(Duration.ofNanos(addJitter(next)));
+            pause.accept(Duration.ofNanos(Math.min(left, wanted.toNanos())));
             if (Thread.currentThread().isInterrupted()) {
                 return first;
             }
             last = again.get();
             next = next.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? next.multipliedBy(2) : LONGEST_PAUSE;
         }
-        return last;
+        return turn.giveUp(last);
     }
 
     /** Returns a random time between half the pause and the whole pause, so that waiters do not all poll at once. */

@@ -175,6 +175,11 @@ public record Definition(
         return period.isPresent();
     }
 
+    /** Returns whether the operation only keeps its calls from overlapping, and stores no outcome. */
+    public boolean isLock() {
+        return whenSucceeded == WhenSucceeded.RUN_AGAIN;
+    }
+
     /** Returns whether the retention could run out between the end of the method and the end of its commit. */
     public boolean hasShortRetention() {
         return !hasPeriod()

@@ -20,18 +20,34 @@ import io.idempotent.spi.Reservation;
  */
 public interface RecordWatch {
 
+    /** Identifies a row that no longer blocks its key, and the last attempt that has held it. */
+    record OldRow(long id, Owner owner) {}
+
     /** What is committed under a key. */
     sealed interface Sighting {
-        /** No committed record blocks the key. Another transaction may still have claimed the key. */
-        record Free() implements Sighting {}
+        /** Returns the row that a claim has to take over or replace, if there is one. */
+        default Optional<OldRow> oldRow() {
+            return Optional.empty();
+        }
+
+        /**
+         * No committed record blocks the key. Another transaction may still have claimed the key.
+         *
+         * @param oldRow the key's row, if it has one whose retention or lease has expired
+         */
+        record Free(Optional<OldRow> oldRow) implements Sighting {}
 
         /**
          * An attempt has released the key.
          *
-         * @param owner the id of that attempt
          * @param hasSucceeded whether the attempt committed its work, as under {@code whenSucceeded = RUN_AGAIN}
          */
-        record Released(Owner owner, boolean hasSucceeded) implements Sighting {}
+        record Released(OldRow row, boolean hasSucceeded) implements Sighting {
+            @Override
+            public Optional<OldRow> oldRow() {
+                return Optional.of(row);
+            }
+        }
 
         /** The key has a record, for which a duplicate gets the given reply. */
         record Taken(Acquisition reply) implements Sighting {}
@@ -42,6 +58,15 @@ public interface RecordWatch {
      * Returns empty if the database fails.
      */
     Optional<Sighting> read(Reservation reservation);
+
+    /** Returns whether the database can test a row's lock without waiting, which {@link #probe} needs. */
+    boolean canProbe();
+
+    /** Does the same as {@link #read}, but also reports an old row as taken if a claim has locked it. */
+    Optional<Sighting> probe(Reservation reservation);
+
+    /** Returns the way to claim keys in place, or empty if the database needs none. */
+    Optional<InPlaceClaims> inPlaceClaims();
 
     /**
      * Claims a key in the caller's transaction, even if its snapshot still shows the attempt {@code released} as

@@ -4,6 +4,7 @@ package io.idempotent.internal.protocol.store;
 
 import java.util.Optional;
 
+import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
 import io.idempotent.spi.Acquisition;
 import org.jspecify.annotations.Nullable;
 
@@ -15,10 +16,13 @@ public final class StaleSnapshotException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final boolean leavesTransactionUsable;
+    private final transient @Nullable OldRow lockedRow;
 
-    private StaleSnapshotException(String message, @Nullable Throwable cause, boolean leavesTransactionUsable) {
+    private StaleSnapshotException(
+            String message, @Nullable Throwable cause, boolean leavesTransactionUsable, @Nullable OldRow lockedRow) {
         super(message, cause);
         this.leavesTransactionUsable = leavesTransactionUsable;
+        this.lockedRow = lockedRow;
     }
 
     /** Returns the reply for a claim whose insert was rejected as a duplicate of a row that it cannot read. */
@@ -27,7 +31,14 @@ public final class StaleSnapshotException extends RuntimeException {
                 "Another call with this key has committed since this transaction took its snapshot, or the table has a"
                         + " unique constraint besides those of the schema script",
                 null,
-                true));
+                true,
+                null));
+    }
+
+    /** Returns the reply for the claim of a lock whose row the transaction's snapshot shows in an older state. */
+    public static Acquisition ofChangedRow(OldRow locked) {
+        return Acquisition.unavailable(new StaleSnapshotException(
+                "Another call has held this lock since this transaction took its snapshot", null, true, locked));
     }
 
     /** Returns the reply for a claim at which the database has aborted the transaction. */
@@ -36,7 +47,8 @@ public final class StaleSnapshotException extends RuntimeException {
                 "The database has aborted the transaction, because it conflicts with one that has committed since its"
                         + " snapshot",
                 error,
-                false));
+                false,
+                null));
     }
 
     /** Returns the exception if it is the reason for the store's reply. */
@@ -45,6 +57,11 @@ public final class StaleSnapshotException extends RuntimeException {
                         && rejected.cause().orElse(null) instanceof StaleSnapshotException stale
                 ? Optional.of(stale)
                 : Optional.empty();
+    }
+
+    /** Returns the row if the reply reports that a lock is free, and only the snapshot keeps the call from running. */
+    public static Optional<OldRow> findChangedRow(Acquisition reply) {
+        return in(reply).map(stale -> stale.lockedRow);
     }
 
     /** Returns whether the reply reports a stale snapshot, and the caller's transaction can still commit. */

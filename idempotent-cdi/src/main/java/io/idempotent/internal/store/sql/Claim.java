@@ -41,6 +41,11 @@ public record Claim(
         this(reservation, presumed, readsFirst, false, Optional.empty(), onRowFound, false);
     }
 
+    /** Returns whether the key is a lock's, whose calls store no outcome. */
+    public boolean isLock() {
+        return presumed.outcome().isEmpty();
+    }
+
     Claim inXaBranch() {
         return new Claim(reservation, presumed, readsFirst, recurs, released, onRowFound, true);
     }
@@ -55,7 +60,7 @@ public record Claim(
      */
     public Acquisition foundLocked(Session session) {
         // A job's key, and a key whose record is not retained, is locked by one call after another.
-        if (!recurs && presumed.outcome().isPresent()) {
+        if (!recurs && !isLock()) {
             session.lockedKeys().foundLocked(reservation);
         }
         return UnknownEnd.IN_PROGRESS;

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.idempotent.internal.protocol.store.RetentionMargin;
+import io.idempotent.internal.store.sql.Row.FencingToken;
 import io.idempotent.internal.store.sql.Row.State;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.spi.Completion;
@@ -16,13 +17,13 @@ import io.idempotent.spi.Completion;
  * be written to the row by that id. An instance is stored as a resource of the caller's transaction.
  */
 public final class ClaimedRow {
-    private final long id;
+    private final FencingToken fence;
     private final Claim claim;
     private final long sentAt;
     private final AtomicBoolean isUnchanged = new AtomicBoolean(true);
 
-    private ClaimedRow(long id, Claim claim, long sentAt) {
-        this.id = id;
+    private ClaimedRow(FencingToken fence, Claim claim, long sentAt) {
+        this.fence = fence;
         this.claim = claim;
         this.sentAt = sentAt;
     }
@@ -43,11 +44,20 @@ public final class ClaimedRow {
      * @param sentAt {@link System#nanoTime} before the insert was sent
      */
     public static void remember(Session session, Claim claim, long id, long sentAt) {
-        session.putResource(claim.reservation().owner(), new ClaimedRow(id, claim, sentAt));
+        remember(session, claim, FencingToken.first(id), sentAt);
+    }
+
+    /** Does the same for a row with any attempt number, such as an old row that the claim has updated. */
+    public static void remember(Session session, Claim claim, FencingToken fence, long sentAt) {
+        session.putResource(claim.reservation().owner(), new ClaimedRow(fence, claim, sentAt));
     }
 
     public long id() {
-        return id;
+        return fence.row();
+    }
+
+    boolean isRetired() {
+        return fence.isLast();
     }
 
     boolean isInXaBranch() {

@@ -248,6 +248,16 @@ public interface Dialect {
      */
     Acquisition claim(Session session, Claim claim) throws SQLException;
 
+    /** Returns the statements that claim a key in place, or empty if claims do not block each other here. */
+    default Optional<RowClaims> rowClaims() {
+        return Optional.empty();
+    }
+
+    /** Returns whether a locking read can skip a locked row instead of waiting for it. */
+    default boolean skipsLockedRows() {
+        return true;
+    }
+
     /**
      * Claims several different keys in the given order, and returns one reply per key. It stops after the first key
      * that is neither acquired nor the duplicate of a succeeded call, so there can be fewer replies than claims.

@@ -191,6 +191,15 @@ final class ReservationWriter {
         return won;
     }
 
+    /** Deletes a free row and inserts the reservation. Returns the new id, or empty if the row has changed. */
+    Optional<Long> replace(Session session, Row row) throws SQLException {
+        boolean isDeleted =
+                !Row.hasKeyExpired(session, parameters()) && row.change(session, SqlStatement.DISCARD, parameters());
+        return isDeleted && insertAlone(session) instanceof Insertion.Inserted inserted
+                ? Optional.of(inserted.id())
+                : Optional.empty();
+    }
+
     /** Returns how long the call had waited, for a connection or a group, before its row was written. */
     Duration queueTime() {
         return Duration.ofNanos(connectedAt - begunAt);

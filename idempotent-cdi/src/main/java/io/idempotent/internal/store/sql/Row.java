@@ -15,6 +15,7 @@ import io.idempotent.Recovery;
 import io.idempotent.internal.protocol.store.ChildKeyUse;
 import io.idempotent.internal.protocol.store.RetentionMargin;
 import io.idempotent.internal.store.sql.statement.Parameters;
+import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
 import io.idempotent.internal.store.sql.statement.Text;
 import io.idempotent.internal.store.sql.statement.TextEncoding;
@@ -76,7 +77,7 @@ public record Row(
     }
 
     /** Reads a row without its lease. The result is complete unless the row is in progress. */
-    static Row readWithoutLease(ResultSet row) throws SQLException {
+    public static Row readWithoutLease(ResultSet row) throws SQLException {
         return read(row, 0, false);
     }
 
@@ -237,7 +238,7 @@ public record Row(
      * <p>If the lease was never renewed, there is no lease row. Both steps are then skipped, because a DELETE that
      * finds nothing can lock a gap in the index.
      */
-    public static boolean change(Session session, SqlStatement statement, Parameters row, boolean isRenewed)
+    public static boolean change(Session session, Sql statement, Parameters row, boolean isRenewed)
             throws SQLException {
         if (isRenewed) {
             if (session.update(SqlStatement.LOCK_EXPIRED, row) == 0) {
@@ -482,7 +483,7 @@ public record Row(
             return this == SUCCEEDED || this == RELEASED_BY_COMMIT;
         }
 
-        boolean isReleased() {
+        public boolean isReleased() {
             return this == RELEASED || this == RELEASED_BY_COMMIT;
         }
     }
@@ -501,7 +502,7 @@ public record Row(
         private static final long MAX_ROW = Long.MAX_VALUE >> ATTEMPT_BITS;
 
         /** The highest attempt number of a row. After that many attempts, the row is replaced by a new one. */
-        static final int MAX_ATTEMPT = (1 << ATTEMPT_BITS) - 1;
+        public static final int MAX_ATTEMPT = (1 << ATTEMPT_BITS) - 1;
 
         public FencingToken {
             if (row < 1 || row > MAX_ROW || attempt < FIRST || attempt > MAX_ATTEMPT) {
@@ -513,7 +514,7 @@ public record Row(
             return new FencingToken(row.getLong("id"), row.getInt("attempt"));
         }
 
-        static FencingToken first(long row) {
+        public static FencingToken first(long row) {
             return new FencingToken(row, FIRST);
         }
 
@@ -532,7 +533,8 @@ public record Row(
             return new FencingToken(row, attempt + 1);
         }
 
-        boolean isLast() {
+        /** Returns whether the row is retired: its attempt numbers are used up, so a reservation must replace it. */
+        public boolean isLast() {
             return attempt == MAX_ATTEMPT;
         }
 

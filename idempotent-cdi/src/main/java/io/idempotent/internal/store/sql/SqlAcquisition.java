@@ -14,6 +14,7 @@ import java.util.function.Function;
 
 import io.idempotent.Refusal;
 import io.idempotent.internal.protocol.store.ChildKeyUse;
+import io.idempotent.internal.protocol.store.UnknownEnd;
 import io.idempotent.internal.store.sql.DatabaseFeatures.Feature;
 import io.idempotent.internal.store.sql.Dialect.Fault;
 import io.idempotent.internal.store.sql.Row.FencingToken;
@@ -142,13 +143,28 @@ final class SqlAcquisition {
                             : row.replyTo(reservation));
         }
         if (row.fence().isLast()) {
-            database.inNewTransaction(session -> row.change(session, SqlStatement.DISCARD, writer.parameters()));
-            return Optional.empty();
+            return replace(row);
         }
         boolean won = database.inNewTransaction(session -> writer.takeOver(session, row));
         return won
                 ? Optional.of(replyAcquired(row.fence().next(), row.state() == State.IN_PROGRESS))
                 : rejectIfExpired();
+    }
+
+    /**
+     * Replaces a retired row in one transaction, so that a waiting claim always finds a row. It does not wait for a lock
+     * if the dialect can avoid that, because its own lock would keep the other call from its turn.
+     */
+    private Optional<Acquisition> replace(Row row) throws Exception {
+        Optional<RowClaims> claims = database.dialect().rowClaims();
+        Optional<Acquisition> reply = database.inNewTransaction(session -> {
+            if (claims.isPresent() && !claims.get().lockForDeletion(session, reservation.digest())) {
+                return Optional.of(UnknownEnd.IN_PROGRESS);
+            }
+            return writer.replace(session, row)
+                    .map(id -> replyAcquired(FencingToken.first(id), row.state() == State.IN_PROGRESS));
+        });
+        return reply.isPresent() ? reply : rejectIfExpired();
     }
 
     /**

@@ -6,9 +6,12 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+import io.idempotent.internal.protocol.store.InPlaceClaims;
 import io.idempotent.internal.protocol.store.RecordWatch;
 import io.idempotent.internal.protocol.store.TransactionGuard.Written;
+import io.idempotent.internal.protocol.store.UnknownEnd;
 import io.idempotent.internal.store.sql.Row.State;
+import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
@@ -20,24 +23,61 @@ import io.idempotent.spi.Reservation;
 /** Reads a key's row for a duplicate that runs inside a transaction. */
 record SqlRecordWatch(SqlStore store) implements RecordWatch {
 
+    /** Decides whether a row that no longer blocks its key is really free for a claim. */
+    interface RowTest {
+        boolean isFree(Row row) throws Exception;
+    }
+
     @Override
     public Optional<Sighting> read(Reservation reservation) {
+        return read(reservation, any -> true);
+    }
+
+    @Override
+    public boolean canProbe() {
+        return store.database().dialect().skipsLockedRows() && store.database().hasFixedRoute();
+    }
+
+    @Override
+    public Optional<Sighting> probe(Reservation reservation) {
+        return read(reservation, row -> isUnlocked(row, reservation.digest()));
+    }
+
+    boolean isUnlocked(Row row, Digest digest) throws Exception {
+        Parameters values = row.asRead().and("digest", digest);
+        return store.database()
+                .read(session -> session.first(SqlStatement.LOCK_AS_READ, found -> true, values)
+                        .isPresent());
+    }
+
+    Optional<Sighting> read(Reservation reservation, RowTest test) {
         SqlDatabase database = store.database();
         try {
-            return Optional.of(database.read(session -> database.dialect().read(session, reservation.digest()))
-                    .map(row -> sighting(row, reservation))
-                    .orElseGet(Sighting.Free::new));
+            Optional<Row> row = database.read(session -> database.dialect().read(session, reservation.digest()));
+            return Optional.of(
+                    row.isEmpty() ? new Sighting.Free(Optional.empty()) : describe(row.get(), reservation, test));
         } catch (Exception failure) {
             RedactedSqlError.log(System.Logger.Level.DEBUG, "The record of a first call could not be read", failure);
             return Optional.empty();
         }
     }
 
-    private static Sighting sighting(Row row, Reservation reservation) {
-        if (row.state().isReleased()) {
-            return new Sighting.Released(row.owner(), row.state().committed());
+    private static Sighting describe(Row row, Reservation reservation, RowTest test) throws Exception {
+        if (!row.canBeTakenOver()) {
+            return new Sighting.Taken(row.replyTo(reservation));
         }
-        return row.canBeTakenOver() ? new Sighting.Free() : new Sighting.Taken(row.replyTo(reservation));
+        if (!test.isFree(row)) {
+            return new Sighting.Taken(UnknownEnd.IN_PROGRESS);
+        }
+        OldRow old = new OldRow(row.fence().row(), row.owner());
+        return row.state().isReleased()
+                ? new Sighting.Released(old, row.state().committed())
+                : new Sighting.Free(Optional.of(old));
+    }
+
+    @Override
+    public Optional<InPlaceClaims> inPlaceClaims() {
+        return store.inPlaceClaims();
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 
 import io.idempotent.internal.protocol.store.ChildKeyUse;
 import io.idempotent.internal.protocol.store.DatabaseStore;
+import io.idempotent.internal.protocol.store.InPlaceClaims;
 import io.idempotent.internal.protocol.store.KeyHint;
 import io.idempotent.internal.protocol.store.LruMaps;
 import io.idempotent.internal.protocol.store.RecordWatch;
@@ -47,6 +48,7 @@ public final class SqlStore implements DatabaseStore {
     private final SqlDatabase database;
     private final RecentKeys recentKeys = new RecentKeys();
     private final LongAdder acquiredKeys = new LongAdder();
+    private final Optional<SqlInPlaceClaims> inPlaceClaims;
 
     /**
      * Passes information from a row that was taken over to the attempt that took it over: whether earlier attempts have
@@ -59,6 +61,7 @@ public final class SqlStore implements DatabaseStore {
     /** Creates a store on a database that already has the library's tables. */
     public SqlStore(SqlDatabase database) {
         this.database = database;
+        this.inPlaceClaims = database.dialect().rowClaims().map(rows -> new SqlInPlaceClaims(this, rows));
     }
 
     @Override
@@ -125,14 +128,31 @@ public final class SqlStore implements DatabaseStore {
     }
 
     Acquisition claim(Claim claim) {
+        return tryClaim(
+                        claim,
+                        (session, checked) -> Optional.of(database.dialect().claim(session, checked)))
+                .orElseThrow();
+    }
+
+    /** One way to claim a key in the caller's transaction. It returns empty if it cannot decide. */
+    interface ClaimStep {
+        Optional<Acquisition> take(Session session, Claim claim) throws SQLException;
+    }
+
+    Optional<Acquisition> tryClaim(Claim claim, ClaimStep step) {
         try {
-            return countIfAcquired(database.inCallersTransaction(session -> database.dialect()
-                    .claim(
+            return database.inCallersTransaction(session -> step.take(
                             session,
-                            XaClaims.checked(database, session, List.of(claim)).get(0))));
+                            XaClaims.checked(database, session, List.of(claim)).get(0)))
+                    .map(this::countIfAcquired);
         } catch (SQLException | RuntimeException failure) {
-            return reportFailedClaim(failure);
+            return Optional.of(reportFailedClaim(failure));
         }
+    }
+
+    /** Returns empty if another thread may reach another database, because it could not read a key for a claim. */
+    Optional<InPlaceClaims> inPlaceClaims() {
+        return inPlaceClaims.filter(any -> database.hasFixedRoute()).map(InPlaceClaims.class::cast);
     }
 
     private Acquisition reportFailedClaim(Exception failure) {
@@ -270,6 +290,9 @@ public final class SqlStore implements DatabaseStore {
     @Override
     public boolean committed(Hold hold, Completion completion) {
         recentKeys.rowFound(hold.digest());
+        if (completion.outcome().isEmpty()) {
+            inPlaceClaims.ifPresent(claims -> claims.committed(hold));
+        }
         return false;
     }
 

@@ -343,7 +343,7 @@ class CommitPointTest {
                 Runnable::run,
                 EventPublisher.NONE,
                 new UnreleasedKeys(Runnable::run, System::nanoTime),
-                new RunningCalls(),
+                new RunningCalls(any -> {}),
                 new Ticks(System::nanoTime));
         assertThatThrownBy(() -> recorder.follow(attempt, racing, TransactionState.Scope.OWN))
                 .isInstanceOf(IllegalStateException.class);

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 
 import io.idempotent.internal.protocol.store.ChildKeyUse;
 import io.idempotent.internal.protocol.store.DatabaseStore;
+import io.idempotent.internal.protocol.store.InPlaceClaims;
 import io.idempotent.internal.protocol.store.KeyHint;
 import io.idempotent.internal.protocol.store.RecordWatch;
 import io.idempotent.internal.protocol.store.TransactionGuard;
@@ -128,6 +129,21 @@ public final class StagedDatabase extends StagedStore implements DatabaseStore, 
     @Override
     public Optional<Sighting> read(Reservation reservation) {
         throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public boolean canProbe() {
+        return false;
+    }
+
+    @Override
+    public Optional<Sighting> probe(Reservation reservation) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Optional<InPlaceClaims> inPlaceClaims() {
+        return Optional.empty();
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 import io.idempotent.internal.support.settings.Warnings;
 import io.idempotent.spi.Acquisition;
@@ -36,6 +37,12 @@ class WaitersTest {
         return new Acquisition.InProgress(Duration.ofSeconds(30));
     }
 
+    /** Waits as a duplicate that stands in no line, and whose first try has had the reply {@code first}. */
+    private Acquisition waitAlone(Waiters waiters, Duration limit, Acquisition first, Supplier<Acquisition> again) {
+        Turn turn = new Turn(Place.None.INSTANCE, () -> first);
+        return waiters.waitUntil(warnings, limit, turn, turn.begin(), again, () -> true);
+    }
+
     private Acquisition mismatch() {
         return Acquisition.Refused.MISMATCH;
     }
@@ -43,7 +50,7 @@ class WaitersTest {
     @Test
     void anotherReply_endsIt() {
         Acquisition first = inProgress();
-        assertThat(waiting.waitUntil(warnings, LIMIT, first, () -> asked.get() < 4 ? inProgress() : mismatch()))
+        assertThat(waitAlone(waiting, LIMIT, first, () -> asked.get() < 4 ? inProgress() : mismatch()))
                 .isEqualTo(Acquisition.Refused.MISMATCH);
         assertThat(pauses).hasSize(4);
     }
@@ -51,7 +58,7 @@ class WaitersTest {
     @Test
     void theLimitEndsIt_andTheLastReplyCounts() {
         Acquisition first = inProgress();
-        Acquisition last = waiting.waitUntil(warnings, LIMIT, first, this::inProgress);
+        Acquisition last = waitAlone(waiting, LIMIT, first, this::inProgress);
 
         assertThat(last).isInstanceOf(Acquisition.InProgress.class);
         assertThat(last).isNotSameAs(first);
@@ -61,7 +68,7 @@ class WaitersTest {
 
     @Test
     void pausesGrow_betweenHalfAndTheWholeOfTheirLength() {
-        waiting.waitUntil(warnings, LIMIT, inProgress(), this::inProgress);
+        waitAlone(waiting, LIMIT, inProgress(), this::inProgress);
 
         long whole = 20;
         for (Duration pause : pauses.subList(0, pauses.size() - 1)) {
@@ -74,7 +81,7 @@ class WaitersTest {
     @Test
     void waiters_doNotAskInStep() {
         for (int i = 0; i < 50; i++) {
-            waiting.waitUntil(warnings, Duration.ofMillis(20), inProgress(), this::mismatch);
+            waitAlone(waiting, Duration.ofMillis(20), inProgress(), this::mismatch);
         }
         assertThat(new HashSet<>(pauses)).hasSizeGreaterThan(10);
     }
@@ -82,9 +89,8 @@ class WaitersTest {
     @Test
     void noPlaceLeft_nobodyWaits() {
         Acquisition first = inProgress();
-        waiting.waitUntil(warnings, LIMIT, inProgress(), () -> {
-            assertThat(waiting.waitUntil(warnings, LIMIT, first, this::inProgress))
-                    .isSameAs(first);
+        waitAlone(waiting, LIMIT, inProgress(), () -> {
+            assertThat(waitAlone(waiting, LIMIT, first, this::inProgress)).isSameAs(first);
             assertThat(pauses).hasSize(1);
             return mismatch();
         });
@@ -93,11 +99,11 @@ class WaitersTest {
     @Test
     void noPlaceLeft_warnsOnce_ifTheCallWouldHaveWaited() {
         try (LogBook log = LogBook.open()) {
-            waiting.waitUntil(warnings, LIMIT, inProgress(), () -> {
-                waiting.waitUntil(warnings, Duration.ZERO, inProgress(), this::inProgress);
+            waitAlone(waiting, LIMIT, inProgress(), () -> {
+                waitAlone(waiting, Duration.ZERO, inProgress(), this::inProgress);
                 assertThat(log.warnings()).isEmpty();
-                waiting.waitUntil(warnings, LIMIT, inProgress(), this::inProgress);
-                waiting.waitUntil(warnings, LIMIT, inProgress(), this::inProgress);
+                waitAlone(waiting, LIMIT, inProgress(), this::inProgress);
+                waitAlone(waiting, LIMIT, inProgress(), this::inProgress);
                 return mismatch();
             });
             assertThat(log.warnings())
@@ -110,12 +116,12 @@ class WaitersTest {
     @Test
     void placeIsGivenBack_alsoByAFailure() {
         IllegalStateException failure = new IllegalStateException("the store broke its promise");
-        assertThatThrownBy(() -> waiting.waitUntil(warnings, LIMIT, inProgress(), () -> {
+        assertThatThrownBy(() -> waitAlone(waiting, LIMIT, inProgress(), () -> {
                     throw failure;
                 }))
                 .isSameAs(failure);
         pauses.clear();
-        waiting.waitUntil(warnings, LIMIT, inProgress(), this::mismatch);
+        waitAlone(waiting, LIMIT, inProgress(), this::mismatch);
         assertThat(pauses).hasSize(1);
     }
 
@@ -125,20 +131,18 @@ class WaitersTest {
         Acquisition first = inProgress();
         for (int round = 0; round < 3; round++) {
             Thread.currentThread().interrupt();
-            assertThat(interruptible.waitUntil(warnings, LIMIT, first, this::inProgress))
-                    .isSameAs(first);
+            assertThat(waitAlone(interruptible, LIMIT, first, this::inProgress)).isSameAs(first);
             assertThat(Thread.interrupted()).isTrue();
         }
         assertThat(asked).hasValue(1);
-        assertThat(interruptible.waitUntil(warnings, LIMIT, first, this::mismatch))
+        assertThat(waitAlone(interruptible, LIMIT, first, this::mismatch))
                 .as("the place was given back")
                 .isEqualTo(Acquisition.Refused.MISMATCH);
     }
 
     @Test
     void replyThatIsNotInProgress_isNotWaitedFor() {
-        assertThat(waiting.waitUntil(warnings, LIMIT, mismatch(), this::inProgress))
-                .isEqualTo(Acquisition.Refused.MISMATCH);
+        assertThat(waitAlone(waiting, LIMIT, mismatch(), this::inProgress)).isEqualTo(Acquisition.Refused.MISMATCH);
         assertThat(pauses).isEmpty();
     }
 }

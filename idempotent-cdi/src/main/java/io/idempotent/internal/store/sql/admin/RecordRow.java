@@ -200,7 +200,8 @@ public record RecordRow(
                 attempt.tenant(),
                 shownState,
                 since,
-                fence().attempt(),
+                // The attempt number of a retired row counts nothing.
+                fence().isLast() ? 1 : fence().attempt(),
                 leaseUntil,
                 attempt.timesAsked(),
                 shownNote,

@@ -22,10 +22,8 @@ import io.idempotent.internal.protocol.store.KeyHint;
 import io.idempotent.internal.protocol.store.TransactionGuard.Written;
 import io.idempotent.internal.store.sql.Claim;
 import io.idempotent.internal.store.sql.ClaimedRow;
-import io.idempotent.internal.store.sql.Dialect;
 import io.idempotent.internal.store.sql.Insertion;
-import io.idempotent.internal.store.sql.Row;
-import io.idempotent.internal.store.sql.Row.State;
+import io.idempotent.internal.store.sql.RowClaims;
 import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.SqlOptions;
 import io.idempotent.internal.store.sql.Undo;
@@ -121,6 +119,7 @@ abstract class InnoDbDialect extends StandardDialect {
     private static final int STATEMENT_BYTES = 8192;
 
     private final String idleTimeout;
+    private final RowClaims rowClaims = new InnoDbRowClaims(this);
     final Sql lockRow;
 
     /**
@@ -167,6 +166,9 @@ abstract class InnoDbDialect extends StandardDialect {
         return Stream.of(
                         super.ownStatements(),
                         EMPTY_WRITES,
+                        InnoDbRowClaims.STATEMENTS,
+                        InnoDbTakeover.STATEMENTS,
+                        List.of(MySqlClaim.INSERT, MySqlClaim.DELETE),
                         List.of(
                                 RESULT,
                                 RESULTS,
@@ -292,8 +294,26 @@ abstract class InnoDbDialect extends StandardDialect {
     }
 
     @Override
-    StandardClaim newClaim(Session session, Claim claim) {
+    InnoDbClaim newClaim(Session session, Claim claim) {
         return new InnoDbClaim(this, session, claim);
+    }
+
+    @Override
+    @SuppressWarnings("try") // the resource is only there to be closed
+    public Acquisition claim(Session session, Claim claim) throws SQLException {
+        if (!claim.isLock()) {
+            return super.claim(session, claim);
+        }
+        try (Undo lockWaits = disableLockWaits(session.connection());
+                Undo snapshotIsolation = rowClaims.allowNewerRows(session)) {
+            InnoDbClaim steps = newClaim(session, claim);
+            return claim.readsFirst() ? steps.runAndForgetIfRejected() : steps.run();
+        }
+    }
+
+    @Override
+    public Optional<RowClaims> rowClaims() {
+        return Optional.of(rowClaims);
     }
 
     abstract InnoDbBatch newBatch(Session session);
@@ -307,32 +327,6 @@ abstract class InnoDbDialect extends StandardDialect {
             }
         }
         return replies;
-    }
-
-    /**
-     * Claims one key on MariaDB or MySQL without locking an index gap. Such a lock would last as long as the caller's
-     * transaction, which can be long.
-     */
-    static class InnoDbClaim extends StandardClaim {
-        InnoDbClaim(Dialect dialect, Session session, Claim claim) {
-            super(dialect, session, claim);
-        }
-
-        @Override
-        boolean insertRow() throws SQLException {
-            long sentAt = System.nanoTime();
-            OptionalLong row = session.insert(SqlStatement.CLAIM, ClaimedRow.parameters(claim));
-            row.ifPresent(id -> ClaimedRow.remember(session, claim, id, sentAt));
-            return row.isPresent();
-        }
-
-        @Override
-        boolean delete(Row row) throws SQLException {
-            if (row.state() == State.IN_PROGRESS) {
-                session.update(ADD_EXPIRED_LEASE, row.asRead());
-            }
-            return super.delete(row);
-        }
     }
 
     @Override

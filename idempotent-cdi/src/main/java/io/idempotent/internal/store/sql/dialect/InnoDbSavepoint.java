@@ -7,8 +7,8 @@ import java.sql.SQLException;
 import io.idempotent.internal.store.sql.Session;
 
 /**
- * A savepoint that shows whether a batch has stayed in one database transaction. The savepoint disappears if DDL
- * commits the transaction or a deadlock rolls it back.
+ * A savepoint in the caller's transaction. It shows whether a batch has stayed in one database transaction, because it
+ * disappears if DDL commits the transaction or a deadlock rolls it back. A claim uses one to undo its reads.
  */
 record InnoDbSavepoint(String name) {
     private static final int NO_SUCH_SAVEPOINT = 1305;
@@ -22,9 +22,25 @@ record InnoDbSavepoint(String name) {
     static InnoDbSavepoint set(Session session) throws SQLException {
         int number = session.resource(COUNT, Integer.class).orElse(0) + 1;
         session.putResource(COUNT, number);
-        String name = "idempotent_batch_" + number;
+        return set(session, "idempotent_batch_" + number);
+    }
+
+    /** Sets the savepoint of a claim. All claims use one name, because they do not nest. */
+    static InnoDbSavepoint setForClaim(Session session) throws SQLException {
+        return set(session, "idempotent_claim");
+    }
+
+    private static InnoDbSavepoint set(Session session, String name) throws SQLException {
         StandardDialect.execute(session.connection(), "SAVEPOINT " + name);
         return new InnoDbSavepoint(name);
+    }
+
+    /**
+     * Undoes the statements since the savepoint. If the transaction had not used InnoDB before, that also drops its
+     * snapshot and its locks. Do not undo an insert, because that can lock the end of the table.
+     */
+    void rollBack(Session session) throws SQLException {
+        StandardDialect.execute(session.connection(), "ROLLBACK TO SAVEPOINT " + name);
     }
 
     /** Releases the savepoint. Returns false if the savepoint was already gone. */

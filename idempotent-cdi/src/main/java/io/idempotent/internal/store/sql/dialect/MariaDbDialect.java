@@ -39,6 +39,13 @@ final class MariaDbDialect extends InnoDbDialect {
             BEGIN NOT ATOMIC DECLARE EXIT HANDLER FOR 1397 SELECT 1; DECLARE EXIT HANDLER FOR 1399 SELECT 0; \
             XA END 'idempotent'; END""";
 
+    /** The statements with which a claim inserts its row. They must not wait for another transaction. */
+    private static final List<Sql> CLAIMS = List.of(
+            SqlStatement.CLAIM,
+            MariaDbBatch.INSERT_RETURNING,
+            MySqlClaim.INSERT,
+            InnoDbRowClaims.SET_DIGEST_AND_RETIRE);
+
     private static final int SYNTAX_ERROR = 1064;
 
     MariaDbDialect() {
@@ -71,7 +78,7 @@ final class MariaDbDialect extends InnoDbDialect {
 
     @Override
     public String templateInCallers(Sql statement) {
-        if (statement.equals(SqlStatement.CLAIM) || statement.equals(MariaDbBatch.INSERT_RETURNING)) {
+        if (CLAIMS.contains(statement)) {
             return withLockWait("0", statement.template());
         }
         return statement.equals(ADD_EXPIRED_LEASE) || statement.equals(SqlStatement.DISCARD)

@@ -29,7 +29,7 @@ import io.idempotent.spi.Digest;
  * blocking other calls. The temporary digest sorts just before the real one, so no other key lies in the gap. And a
  * newer temporary digest sorts before an older one, so the row of a later duplicate lies outside the gap, too.
  */
-final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
+final class MySqlClaim extends InnoDbClaim {
     private static final int PREFIX_LENGTH = 16;
 
     static final Sql INSERT = Sql.of(Locks.SEVERAL, """
@@ -57,12 +57,20 @@ final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
     }
 
     @Override
-    boolean insertRow() throws SQLException {
+    boolean sendInsert() throws SQLException {
         long sentAt = System.nanoTime();
+        ClaimedRow.remember(session, claim, insertUnderTemporaryDigest(SET_DIGEST), sentAt);
+        return true;
+    }
+
+    /** Inserts the row, gives it the real digest with the given statement, and returns the row's id. */
+    long insertUnderTemporaryDigest(Sql setDigest) throws SQLException {
         long id = session.insert(INSERT, parameters(claim)).orElseThrow();
-        Parameters row = Parameters.of("id", id).and("digest", digest);
+        Parameters row = Parameters.of("id", id)
+                .and("digest", digest)
+                .and("owner", claim.reservation().owner());
         try {
-            if (session.update(SET_DIGEST, row) != 1) {
+            if (session.update(setDigest, row) != 1) {
                 throw new SQLException("The row of a claim was not found by the id that the driver returned");
             }
         } catch (SQLException failure) {
@@ -72,8 +80,7 @@ final class MySqlClaim extends InnoDbDialect.InnoDbClaim {
             }
             throw failure;
         }
-        ClaimedRow.remember(session, claim, id, sentAt);
-        return true;
+        return id;
     }
 
     private static Parameters parameters(Claim claim) {

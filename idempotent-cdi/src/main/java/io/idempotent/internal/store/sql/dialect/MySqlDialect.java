@@ -76,7 +76,7 @@ final class MySqlDialect extends InnoDbDialect {
     }
 
     @Override
-    StandardClaim newClaim(Session session, Claim claim) {
+    InnoDbClaim newClaim(Session session, Claim claim) {
         return new MySqlClaim(this, session, claim);
     }
 
@@ -110,10 +110,7 @@ final class MySqlDialect extends InnoDbDialect {
 
     @Override
     List<Sql> ownStatements() {
-        return Stream.of(
-                        super.ownStatements(),
-                        MySqlBatch.STATEMENTS,
-                        List.of(MySqlClaim.INSERT, MySqlClaim.SET_DIGEST, MySqlClaim.DELETE))
+        return Stream.of(super.ownStatements(), MySqlBatch.STATEMENTS, List.of(MySqlClaim.SET_DIGEST))
                 .flatMap(List::stream)
                 .toList();
     }

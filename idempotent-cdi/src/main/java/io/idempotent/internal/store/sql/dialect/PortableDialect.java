@@ -380,4 +380,9 @@ final class PortableDialect extends StandardDialect {
             return found.next();
         }
     }
+
+    @Override
+    public boolean skipsLockedRows() {
+        return false;
+    }
 }

@@ -69,6 +69,7 @@ final class PortableStatements {
                      ORDER BY l.reservation_id {limit}"""),
             // Unlike the versions in SqlStatement, the next two queries neither lock rows nor skip locked ones. The
             // update or delete that is sent after them waits for a locked row instead, up to the lock timeout.
+            Map.entry(SqlStatement.LOCK_AS_READ, "SELECT id FROM {reservation} WHERE {this_row} AND owner = :owner"),
             Map.entry(SqlStatement.UNLOCKED, "SELECT id FROM {reservation} WHERE id IN (:ids) {without_locks}"),
             Map.entry(
                     SqlStatement.LOCK_LEASES,

@@ -44,9 +44,6 @@ final class PostgresClaim extends StandardClaim {
 
     static final Sql LOCK = Sql.of(Locks.NONE, "SELECT " + locks(":lock"));
 
-    static final Sql LOCK_ROW =
-            Sql.of(Locks.SEVERAL, "SELECT id FROM {reservation} WHERE {this_row} FOR UPDATE SKIP LOCKED");
-
     PostgresClaim(Dialect dialect, Session session, Claim claim) {
         super(dialect, session, claim);
     }
@@ -121,12 +118,6 @@ final class PostgresClaim extends StandardClaim {
     static boolean lockKey(Session session, Digest digest) throws SQLException {
         return session.first(LOCK, found -> found.getBoolean(1), Parameters.of("lock", lockNumber(digest)))
                 .orElseThrow();
-    }
-
-    @Override
-    boolean lockRow(Row row) throws SQLException {
-        return session.first(LOCK_ROW, found -> true, row.asRead().and("digest", digest))
-                .isPresent();
     }
 
     /**

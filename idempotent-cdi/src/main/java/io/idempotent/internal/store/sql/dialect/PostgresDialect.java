@@ -107,7 +107,6 @@ final class PostgresDialect extends StandardDialect {
                 PostgresStatements.RENEW,
                 PostgresClaim.INSERT,
                 PostgresClaim.LOCK,
-                PostgresClaim.LOCK_ROW,
                 PostgresCompletion.UPDATE_RESERVATION,
                 PostgresCompletion.UPDATE_CLAIM,
                 PostgresBatch.CLAIM,

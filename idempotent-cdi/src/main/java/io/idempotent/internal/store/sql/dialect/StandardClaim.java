@@ -49,10 +49,12 @@ class StandardClaim {
     }
 
     /** The result of trying to delete a key's released or expired row. */
-    private enum Discard {
+    enum Discard {
         DONE,
         /** Another transaction has locked, changed or removed the row. */
         MISSED,
+        /** This transaction has locked the row, but the row has changed since it was read. */
+        CHANGED,
         /** The deletion waited too long for the transaction of a rejected duplicate. Only the statement has failed. */
         TIMED_OUT
     }
@@ -113,9 +115,17 @@ class StandardClaim {
                 continue;
             }
             Discard discard = discard(row.get());
+            Optional<Acquisition> inPlace = claimInPlace(row.get(), discard);
+            if (inPlace.isPresent()) {
+                return inPlace.get();
+            }
             if (discard == Discard.DONE) {
                 tookOver = row.get().state() == State.IN_PROGRESS && !isReleased;
-            } else if (discard == Discard.TIMED_OUT || (isSafeFromPurge(row.get()) && countsAsHeld(row.get()))) {
+            } else if (discard == Discard.TIMED_OUT) {
+                warnOfLockedRecord();
+                reportIfLeaseExpired(row.get());
+                return claim.foundLocked(session);
+            } else if (isSafeFromPurge(row.get()) && countsAsHeld(row.get())) {
                 reportIfLeaseExpired(row.get());
                 return claim.foundLocked(session);
             } else {
@@ -192,27 +202,36 @@ class StandardClaim {
             return Discard.MISSED;
         }
         try {
-            return delete(row) ? Discard.DONE : Discard.MISSED;
+            return delete(row) ? Discard.DONE : Discard.CHANGED;
         } catch (SQLException failure) {
             if (dialect.fault(failure) != Fault.LOCKED) {
                 throw failure;
             }
-            Warnings.log(new Problem(
-                    Message.OLD_RECORD_LOCKED,
-                    "operation '" + claim.reservation().origin().operation() + "'",
-                    "a call counts as in progress, because the open transaction of a duplicate locks the key's old"
-                            + " record. Under SKIP, neither call may run. End such transactions sooner, or use"
-                            + " REQUIRES_NEW"));
             return Discard.TIMED_OUT;
         }
     }
 
-    /** Locks a row without waiting. Returns false if another transaction has locked or removed it. */
+    private void warnOfLockedRecord() {
+        Warnings.log(new Problem(
+                Message.OLD_RECORD_LOCKED,
+                "operation '" + claim.reservation().origin().operation() + "'",
+                "a call counts as in progress, because the open transaction of a duplicate locks the key's old"
+                        + " record. Under SKIP, neither call may run. End such transactions sooner, or use"
+                        + " REQUIRES_NEW"));
+    }
+
+    /** Lets a dialect decide about a row that could not be deleted. Returns empty if it leaves that to this class. */
+    Optional<Acquisition> claimInPlace(Row row, Discard discard) throws SQLException {
+        return Optional.empty();
+    }
+
+    /**
+     * Locks a row without waiting. Returns false if another transaction has locked, taken over or removed it. The lock
+     * of a row that a reservation has just taken over would keep that call from ending.
+     */
     boolean lockRow(Row row) throws SQLException {
         return session.first(
-                        SqlStatement.UNLOCKED,
-                        found -> true,
-                        Parameters.of("ids", row.fence().row()))
+                        SqlStatement.LOCK_AS_READ, found -> true, row.asRead().and("digest", digest))
                 .isPresent();
     }
 

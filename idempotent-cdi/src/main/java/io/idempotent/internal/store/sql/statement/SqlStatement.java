@@ -171,6 +171,10 @@ public enum SqlStatement implements Sql {
     UNLOCKED(Locks.SEVERAL, """
             SELECT id FROM {reservation} WHERE id IN (:ids) FOR UPDATE SKIP LOCKED"""),
 
+    /** Locks and returns a row, unless another transaction has locked it or it has another owner by now. */
+    LOCK_AS_READ(Locks.NONE, """
+            SELECT id FROM {reservation} WHERE {this_row} AND owner = :owner FOR UPDATE SKIP LOCKED"""),
+
     MARK_EXPIRED_IN_DOUBT(Locks.SEVERAL, """
             UPDATE {reservation}
             SET state = 'D', doubt_at = {present}, doubt_reason = 'L', ask_at = {present}

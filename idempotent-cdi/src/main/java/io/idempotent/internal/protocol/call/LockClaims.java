@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.protocol.call;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+
+import io.idempotent.WhenInProgress;
+import io.idempotent.internal.protocol.operation.Call;
+import io.idempotent.internal.protocol.store.InPlaceClaims;
+import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
+import io.idempotent.internal.protocol.store.RecordWatch;
+import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
+import io.idempotent.internal.protocol.store.StaleSnapshotException;
+import io.idempotent.internal.protocol.store.UnknownEnd;
+import io.idempotent.internal.support.settings.Message;
+import io.idempotent.spi.Acquisition;
+import io.idempotent.spi.Completion;
+import io.idempotent.spi.Owner;
+import io.idempotent.spi.Reservation;
+
+/**
+ * Claims the key of a lock in the caller's transaction. That transaction may read from a snapshot, which must neither
+ * hide that the lock is free, nor let the method overwrite what the previous holder has written. Thread-safe.
+ */
+final class LockClaims {
+    /** The advice for every call whose snapshot is older than the commit of the lock's previous holder. */
+    static final String REMEDY = "Use READ COMMITTED, or take the lock before the transaction reads. On MySQL and"
+            + " MariaDB, you can also read the lock's data with FOR UPDATE, and suppress this check";
+
+    /** How often a call reads a key whose row other calls keep replacing. */
+    private static final int ROUNDS = 3;
+
+    private final RecordReads reads;
+
+    LockClaims(RecordReads reads) {
+        this.reads = reads;
+    }
+
+    static SnapshotRule ruleOf(Call call) {
+        return isCheckSuppressed(call)
+                ? new SnapshotRule.Ignore()
+                : new SnapshotRule.Reject(() -> warnEveryMinute(
+                        call,
+                        "a call runs with a snapshot from before the previous holder's commit, and can overwrite that"
+                                + " holder's changes. "
+                                + REMEDY));
+    }
+
+    private static boolean isCheckSuppressed(Call call) {
+        return call.operation().warnings().isSuppressed(Message.LOCK_NEWER_THAN_SNAPSHOT);
+    }
+
+    /**
+     * Makes the first try of a lock that waits. It claims the key in place if the database can, and needs a second
+     * connection only for a row that this node does not know. If the pool has none, the ordinary claim decides.
+     */
+    Acquisition claimToWait(Call call, Owner owner, Supplier<Acquisition> ordinaryClaim) {
+        RecordWatch watch = RecordWatch.of(call.operation().store()).orElse(null);
+        InPlaceClaims inPlace = watch == null ? null : watch.inPlaceClaims().orElse(null);
+        if (watch == null || inPlace == null) {
+            return ordinaryClaim.get();
+        }
+        Reservation wanted = call.reservation(owner);
+        Optional<Acquisition> reply = inPlace.claimLock(wanted, ruleOf(call));
+        for (int round = 0; reply.isEmpty() && round < ROUNDS; round++) {
+            Optional<Sighting> seen = reads.readPromptly(watch, () -> inPlace.prepare(wanted));
+            if (seen.isEmpty()) {
+                break;
+            }
+            reply = seen.get() instanceof Sighting.Taken taken
+                    ? Optional.of(taken.reply()).filter(found -> !(found instanceof Acquisition.Refused))
+                    : inPlace.claimSighted(seen.get(), wanted, Completion.FREE, ruleOf(call));
+        }
+        return reply.orElseGet(() -> ignoreSnapshotIfSuppressed(call, wanted, ordinaryClaim.get()));
+    }
+
+    /** The ordinary claim cannot know that the check is suppressed, but it has already locked the row. */
+    private static Acquisition ignoreSnapshotIfSuppressed(Call call, Reservation wanted, Acquisition reply) {
+        return StaleSnapshotException.findChangedRow(reply)
+                .flatMap(row -> claimIfSuppressed(call, wanted, new Sighting.Free(Optional.of(row))))
+                .orElse(reply);
+    }
+
+    private static Optional<Acquisition> claimIfSuppressed(Call call, Reservation wanted, Sighting seen) {
+        return RecordWatch.of(call.operation().store())
+                .filter(any -> isCheckSuppressed(call))
+                .flatMap(RecordWatch::inPlaceClaims)
+                .flatMap(inPlace -> inPlace.claimSighted(seen, wanted, Completion.FREE, ruleOf(call)));
+    }
+
+    /**
+     * Verifies the reply to a lock that does not wait. If the lock turns out to be free, the call claims it again, and
+     * warns if it still cannot have it. It then counts as in progress, because its caller may go on and commit.
+     */
+    Acquisition verify(Call call, Owner owner, Acquisition first, Supplier<Acquisition> ordinaryClaim) {
+        if (!isTurnedAway(first)) {
+            return first;
+        }
+        Reservation wanted = call.reservation(owner);
+        Optional<Sighting> released = findReleased(call, wanted, first);
+        Acquisition reply = ignoreSnapshotIfSuppressed(
+                call,
+                wanted,
+                released.map(seen -> claimIfSuppressed(call, wanted, seen).orElseGet(ordinaryClaim))
+                        .orElse(first));
+        if (StaleSnapshotException.findChangedRow(reply).isPresent()) {
+            warnOfFreeLock(call);
+            return UnknownEnd.IN_PROGRESS;
+        }
+        if (released.isPresent()
+                && isTurnedAway(reply)
+                && findReleased(call, wanted, reply).equals(released)) {
+            warnOfFreeLock(call);
+        }
+        return reply;
+    }
+
+    private static void warnOfFreeLock(Call call) {
+        call.operation()
+                .warnings()
+                .each(
+                        Message.LOCK_NEWER_THAN_SNAPSHOT,
+                        "a call does not run although its lock is free. Its transaction has a snapshot from before the"
+                                + " previous holder's commit, or the transaction of another rejected call is still"
+                                + " open. " + REMEDY);
+    }
+
+    private static boolean isTurnedAway(Acquisition reply) {
+        return reply instanceof Acquisition.InProgress || StaleSnapshotException.isSurvived(reply);
+    }
+
+    /** Returns the lock's row if another connection finds it released and unlocked, in spite of the given reply. */
+    private Optional<Sighting> findReleased(Call call, Reservation wanted, Acquisition reply) {
+        RecordWatch watch = RecordWatch.of(call.operation().store())
+                .filter(RecordWatch::canProbe)
+                .orElse(null);
+        if (watch == null || StaleSnapshotException.findChangedRow(reply).isPresent()) {
+            return Optional.empty();
+        }
+        Optional<Sighting> seen = reads.readPromptly(watch, () -> watch.probe(wanted));
+        if (seen.isEmpty() && call.definition().whenInProgress() == WhenInProgress.SKIP) {
+            warnEveryMinute(
+                    call,
+                    "a call is skipped, but the pool had no free connection to confirm that another call holds the"
+                            + " lock. Enlarge the pool");
+        }
+        return seen.filter(Sighting.Released.class::isInstance);
+    }
+
+    private static void warnEveryMinute(Call call, String text) {
+        call.operation().warnings().everyMinute(Message.LOCK_NEWER_THAN_SNAPSHOT, text);
+    }
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.protocol.call;
+
+import java.time.Duration;
+
+import io.idempotent.internal.protocol.attempt.Attempt;
+
+/** A call's place among the calls of this node that want the same key. Closing it leaves the line. */
+interface Place extends AutoCloseable {
+
+    /** Returns whether the call is first in line, and no call of this node holds the key. */
+    boolean isTurn();
+
+    /**
+     * Returns whether the call may ask for a key that seems to be free. Unlike {@link #isTurn}, this is also true behind
+     * a call of this node that has reserved the key, because that call may have lost its lease.
+     */
+    boolean mayAsk();
+
+    /** Returns whether the call should contact the store now. Calls in a line for a lock need not while it moves. */
+    boolean shouldPoll();
+
+    /** Returns whether the call waits for a lock whose line has moved within the given time. */
+    boolean hasMovedWithin(Duration time);
+
+    /** Returns how long the call pauses before its next poll, given the pause of a duplicate that waits alone. */
+    Duration choosePause(Duration usual);
+
+    /** Reports that the call has acquired the key, so that the next call waits for the end of this attempt. */
+    void handTo(Attempt attempt);
+
+    @Override
+    void close();
+
+    /** The place of a call that stands in no line, and asks for its key whenever it likes. */
+    enum None implements Place {
+        INSTANCE;
+
+        @Override
+        public boolean isTurn() {
+            return true;
+        }
+
+        @Override
+        public boolean mayAsk() {
+            return true;
+        }
+
+        @Override
+        public boolean shouldPoll() {
+            return true;
+        }
+
+        @Override
+        public boolean hasMovedWithin(Duration time) {
+            return false;
+        }
+
+        @Override
+        public Duration choosePause(Duration usual) {
+            return usual;
+        }
+
+        @Override
+        public void handTo(Attempt attempt) {
+            // No call waits behind this one.
+        }
+
+        @Override
+        public void close() {
+            // There is no line to leave.
+        }
+    }
+}

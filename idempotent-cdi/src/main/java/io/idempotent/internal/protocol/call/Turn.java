@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.protocol.call;
+
+import java.util.function.Supplier;
+
+import io.idempotent.internal.protocol.store.UnknownEnd;
+import io.idempotent.spi.Acquisition;
+
+/**
+ * Makes a call's first try for its key, which is put off until the call's turn has come. A call that gives up earlier
+ * still tries once, so that a line alone never rejects a call. Only the calling thread uses an instance.
+ */
+final class Turn {
+    private final Place place;
+    private final Supplier<Acquisition> firstTry;
+    private boolean hasAsked;
+
+    Turn(Place place, Supplier<Acquisition> firstTry) {
+        this.place = place;
+        this.firstTry = firstTry;
+    }
+
+    Place place() {
+        return place;
+    }
+
+    boolean hasAsked() {
+        return hasAsked;
+    }
+
+    /** Returns the store's reply if it is the call's turn, and otherwise "in progress". */
+    Acquisition begin() {
+        return place.isTurn() ? ask() : UnknownEnd.IN_PROGRESS;
+    }
+
+    /** Takes the step that is due after a pause: nothing, the first try, or the given poll. */
+    Acquisition resume(Supplier<Acquisition> poll) {
+        if (!place.shouldPoll()) {
+            return UnknownEnd.IN_PROGRESS;
+        }
+        return !hasAsked && place.isTurn() ? ask() : poll.get();
+    }
+
+    /** Does the same for a poll that always asks for the key, which only the first in line may do. */
+    Acquisition resumeAsking(Supplier<Acquisition> askAgain) {
+        return resume(() -> place.mayAsk() ? askAgain.get() : UnknownEnd.IN_PROGRESS);
+    }
+
+    /** Returns the reply with which a call stops waiting, given its last one. */
+    Acquisition giveUp(Acquisition last) {
+        return last instanceof Acquisition.InProgress && !hasAsked ? ask() : last;
+    }
+
+    private Acquisition ask() {
+        hasAsked = true;
+        return firstTry.get();
+    }
+}

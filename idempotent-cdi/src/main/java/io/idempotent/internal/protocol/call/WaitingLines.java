@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.protocol.call;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+
+import io.idempotent.internal.protocol.attempt.Attempt;
+import io.idempotent.internal.protocol.state.AttemptState;
+import io.idempotent.spi.Digest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lines up this node's calls that wait for one key, in the order of their arrival. Only the first of them asks the store
+ * for the key, because transactions that ask at once can block each other. A line decides only who asks next; the store
+ * alone decides who runs. Thread-safe.
+ *
+ * <p>When a call of this node ends, the first in line is woken at once. Other nodes learn of a free lock only by polling,
+ * so they would hardly ever get a busy one. A node that has had a lock for a {@link #SLICE} therefore leaves it free for
+ * as long as a caller on another node pauses between two polls.
+ */
+final class WaitingLines {
+    private static final long SHORTEST_PAUSE = Duration.ofMillis(3).toNanos();
+    private static final long LONGEST_PAUSE = Waiters.LONGEST_PAUSE.toNanos();
+
+    /** The first caller of a lock pauses for the time that it has polled, divided by this number. */
+    private static final int PAUSE_DIVISOR = 40;
+
+    private static final long SLICE = Duration.ofMillis(250).toNanos();
+
+    /** The time that a poll from another node takes, beyond its pause. */
+    private static final long POLL_TIME = Duration.ofMillis(1).toNanos();
+
+    private final LongSupplier ticker;
+
+    /** The lines that have a waiting call or a holder. This map is also the monitor that guards their state. */
+    private final Map<Digest, Line> lines = new HashMap<>();
+
+    WaitingLines(LongSupplier ticker) {
+        this.ticker = ticker;
+    }
+
+    /** Puts the calling thread at the end of the key's line. */
+    Place enter(Digest key, boolean isLock) {
+        synchronized (lines) {
+            Line line = lines.computeIfAbsent(key, any -> new Line(key, isLock));
+            Waiter waiter = new Waiter(line);
+            line.waiters.add(waiter);
+            return waiter;
+        }
+    }
+
+    /** Passes the turn on if this attempt has held the key of a line. */
+    void ended(Attempt attempt) {
+        if (!attempt.call().definition().waitsInTransaction()) {
+            return;
+        }
+        synchronized (lines) {
+            Line line = lines.get(attempt.call().digest());
+            if (line != null && attempt.equals(line.holder)) {
+                line.holder = null;
+                line.yieldIfSliceIsOver();
+                line.moveUp();
+            }
+        }
+    }
+
+    private static long pauseAfter(long polled) {
+        return Math.max(SHORTEST_PAUSE, Math.min(polled / PAUSE_DIVISOR, LONGEST_PAUSE));
+    }
+
+    /** The calls of one key. All times are readings of the ticker. */
+    private final class Line {
+        private final Digest key;
+        private final boolean isLock;
+        private final Deque<Waiter> waiters = new ArrayDeque<>();
+        private @Nullable Attempt holder;
+        private long movedAt = ticker.getAsLong();
+        private long yieldsUntil = movedAt;
+        private OptionalLong sliceStart = OptionalLong.empty();
+
+        Line(Digest key, boolean isLock) {
+            this.key = key;
+            this.isLock = isLock;
+        }
+
+        void yieldIfSliceIsOver() {
+            long now = ticker.getAsLong();
+            long slice = now - sliceStart.orElse(now);
+            if (isLock && slice >= SLICE) {
+                yieldsUntil = now + pauseAfter(slice) + POLL_TIME;
+                sliceStart = OptionalLong.empty();
+            }
+        }
+
+        /** Wakes the first call if its turn has come, and removes a line that is no longer needed. */
+        void moveUp() {
+            movedAt = ticker.getAsLong();
+            if (holder != null) {
+                return;
+            }
+            Waiter first = waiters.peek();
+            if (first == null) {
+                lines.remove(key);
+            } else {
+                first.wake();
+            }
+        }
+
+        long yieldLeft() {
+            return yieldsUntil - ticker.getAsLong();
+        }
+
+        long standstill() {
+            return ticker.getAsLong() - movedAt;
+        }
+
+        /** Returns whether an open transaction of this node has claimed the key, so that asking would be in vain. */
+        boolean isClaimedHere() {
+            return holder != null && holder.state().key() == AttemptState.Ownership.CLAIMED && holder.isOwner();
+        }
+    }
+
+    private final class Waiter implements Place {
+        private final Line line;
+        private final Thread thread = Thread.currentThread();
+
+        /** The thread may be parked for another reason when it is woken, so the next pause must learn of that. */
+        private boolean isWoken;
+
+        Waiter(Line line) {
+            this.line = line;
+        }
+
+        void wake() {
+            isWoken = true;
+            LockSupport.unpark(thread);
+        }
+
+        private boolean isFirst() {
+            return equals(line.waiters.peek());
+        }
+
+        @Override
+        public boolean isTurn() {
+            synchronized (lines) {
+                return line.holder == null && mayAsk();
+            }
+        }
+
+        @Override
+        public boolean mayAsk() {
+            synchronized (lines) {
+                return isFirst() && !line.isClaimedHere() && line.yieldLeft() <= 0;
+            }
+        }
+
+        @Override
+        public boolean shouldPoll() {
+            synchronized (lines) {
+                isWoken = false;
+                return !line.isLock || isTurn() || line.standstill() >= LONGEST_PAUSE;
+            }
+        }
+
+        @Override
+        public boolean hasMovedWithin(Duration time) {
+            synchronized (lines) {
+                return line.isLock && line.standstill() < time.toNanos();
+            }
+        }
+
+        @Override
+        public Duration choosePause(Duration usual) {
+            synchronized (lines) {
+                boolean isNext = isFirst() && line.holder == null;
+                if (isNext && (isWoken || line.yieldLeft() > 0)) {
+                    return Duration.ofNanos(Math.max(0, line.yieldLeft()));
+                }
+                return isNext && line.isLock ? Duration.ofNanos(pauseAfter(line.standstill())) : usual;
+            }
+        }
+
+        @Override
+        public void handTo(Attempt attempt) {
+            synchronized (lines) {
+                line.holder = attempt;
+                line.sliceStart = OptionalLong.of(line.sliceStart.orElseGet(ticker));
+            }
+        }
+
+        @Override
+        public void close() {
+            synchronized (lines) {
+                boolean wasFirst = isFirst();
+                line.waiters.remove(this);
+                if (wasFirst) {
+                    line.moveUp();
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.store.sql;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import io.idempotent.internal.protocol.store.InPlaceClaims;
+import io.idempotent.internal.protocol.store.LruMaps;
+import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
+import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
+import io.idempotent.internal.protocol.store.UnknownEnd;
+import io.idempotent.internal.store.sql.statement.SqlStatement;
+import io.idempotent.spi.Acquisition;
+import io.idempotent.spi.Completion;
+import io.idempotent.spi.Digest;
+import io.idempotent.spi.Hold;
+import io.idempotent.spi.Reservation;
+
+/**
+ * Claims keys in place, and remembers the rows of this node's locks. Thread-safe.
+ *
+ * <p>A claim cannot give a row's lock back before its transaction ends, so it must never lock the row of a running
+ * reservation. It therefore locks a <em>retired</em> row, whose attempt numbers are used up. The reservations of every
+ * release replace such a row by one with a new id, so a retired row is never in progress again.
+ */
+final class SqlInPlaceClaims implements InPlaceClaims {
+    private static final int MAX_KEYS = 10_000;
+
+    private final SqlStore store;
+    private final RowClaims statements;
+    private final Map<Digest, KnownRow> knownRows = LruMaps.create(MAX_KEYS);
+
+    /**
+     * The retired row of a lock. A claim uses its id only while the row should exist, because the search for a missing id
+     * can lock the end of the table, and so block all new keys.
+     *
+     * @param expiresAt the {@link System#nanoTime} from which the purge may remove the row
+     */
+    private record KnownRow(OldRow row, long expiresAt, boolean isCommitted) {
+        boolean exists() {
+            return isCommitted && System.nanoTime() - expiresAt < 0;
+        }
+    }
+
+    SqlInPlaceClaims(SqlStore store, RowClaims statements) {
+        this.store = store;
+        this.statements = statements;
+    }
+
+    @Override
+    public Optional<Sighting> prepare(Reservation reservation) {
+        SqlRecordWatch watch = new SqlRecordWatch(store);
+        return watch.read(reservation, row -> watch.isUnlocked(row, reservation.digest()) && retire(row));
+    }
+
+    /** Leaves a row alone that notes child keys, because a reservation that replaced it would lose that note. */
+    private boolean retire(Row row) throws Exception {
+        return row.fence().isLast()
+                || row.childKeyUse().isPresent()
+                || store.database().inNewTransaction(session -> statements.retire(session, row));
+    }
+
+    @Override
+    public Optional<Acquisition> claimLock(Reservation reservation, SnapshotRule rule) {
+        return claim(reservation, Completion.FREE, (session, claim) -> {
+            Optional<OldRow> row = session.resource(reservation.owner(), ClaimedRow.class)
+                    .map(own -> new OldRow(own.id(), reservation.owner()))
+                    .or(() -> findKnownRow(reservation.digest()));
+            if (row.isEmpty()) {
+                return statements.insertRetired(session, claim);
+            }
+            Optional<Acquisition> reply = statements.takeOver(session, claim, row.get(), rule);
+            if (reply.isEmpty()) {
+                knownRows.remove(reservation.digest());
+            }
+            return reply;
+        });
+    }
+
+    private Optional<OldRow> findKnownRow(Digest digest) {
+        return Optional.ofNullable(knownRows.get(digest))
+                .filter(KnownRow::exists)
+                .map(KnownRow::row);
+    }
+
+    @Override
+    @SuppressWarnings("try") // the resource is only there to be closed
+    public Optional<Acquisition> claimSighted(
+            Sighting seen, Reservation reservation, Completion presumed, SnapshotRule rule) {
+        return claim(reservation, presumed, (session, claim) -> {
+            if (seen.oldRow().isEmpty()) {
+                return statements.insertRetired(session, claim);
+            }
+            try (Undo setting = statements.allowNewerRows(session)) {
+                return statements.takeOver(session, claim, seen.oldRow().get(), rule);
+            }
+        });
+    }
+
+    private Optional<Acquisition> claim(Reservation reservation, Completion presumed, SqlStore.ClaimStep step) {
+        return store.tryClaim(new Claim(reservation, presumed, false, () -> {}), (session, claim) -> {
+            Optional<Acquisition> reply = step.take(session, claim);
+            if (claim.isLock() && reply.orElse(UnknownEnd.IN_PROGRESS) instanceof Acquisition.Acquired) {
+                remember(session, reservation);
+            }
+            return reply;
+        });
+    }
+
+    /** Remembers the row that a lock has just claimed. It counts only after the commit, which may never come. */
+    private void remember(Session session, Reservation reservation) {
+        ClaimedRow claimed =
+                session.resource(reservation.owner(), ClaimedRow.class).orElseThrow();
+        if (!claimed.isRetired()) {
+            return;
+        }
+        Duration retention = Collections.min(List.of(reservation.retention(), SqlStatement.RELEASED_RETENTION));
+        OldRow row = new OldRow(claimed.id(), reservation.owner());
+        knownRows.put(reservation.digest(), new KnownRow(row, System.nanoTime() + retention.toNanos(), false));
+    }
+
+    /** Notes that the transaction of an attempt has committed. */
+    void committed(Hold hold) {
+        knownRows.computeIfPresent(
+                hold.digest(),
+                (digest, known) -> known.row().owner().equals(hold.owner())
+                        ? new KnownRow(known.row(), known.expiresAt(), true)
+                        : known);
+    }
+}

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.store.sql.dialect;
+
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
+import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
+import io.idempotent.internal.store.sql.Claim;
+import io.idempotent.internal.store.sql.ClaimedRow;
+import io.idempotent.internal.store.sql.Dialect;
+import io.idempotent.internal.store.sql.Row;
+import io.idempotent.internal.store.sql.Row.State;
+import io.idempotent.internal.store.sql.Session;
+import io.idempotent.internal.store.sql.statement.Parameters;
+import io.idempotent.internal.store.sql.statement.SqlStatement;
+import io.idempotent.spi.Acquisition;
+
+/**
+ * Claims one key on MariaDB or MySQL without locking an index gap. Such a lock would last as long as the caller's
+ * transaction, which can be long.
+ */
+class InnoDbClaim extends StandardClaim {
+    private boolean hasTriedInsert;
+
+    InnoDbClaim(Dialect dialect, Session session, Claim claim) {
+        super(dialect, session, claim);
+    }
+
+    /**
+     * Claims the key, and undoes the reads of a claim that is rejected. A transaction that has done nothing else then
+     * has no snapshot, and so can have the lock when it asks again.
+     */
+    final Acquisition runAndForgetIfRejected() throws SQLException {
+        InnoDbSavepoint start = InnoDbSavepoint.setForClaim(session);
+        Acquisition reply = run();
+        if (reply instanceof Acquisition.InProgress && !hasTriedInsert) {
+            start.rollBack(session);
+        }
+        return reply;
+    }
+
+    @Override
+    final boolean insertRow() throws SQLException {
+        hasTriedInsert = true;
+        return sendInsert();
+    }
+
+    boolean sendInsert() throws SQLException {
+        long sentAt = System.nanoTime();
+        OptionalLong row = session.insert(SqlStatement.CLAIM, ClaimedRow.parameters(claim));
+        row.ifPresent(id -> ClaimedRow.remember(session, claim, id, sentAt));
+        return row.isPresent();
+    }
+
+    @Override
+    boolean delete(Row row) throws SQLException {
+        if (row.state() == State.IN_PROGRESS) {
+            session.update(InnoDbDialect.ADD_EXPIRED_LEASE, row.asRead());
+        }
+        return super.delete(row);
+    }
+
+    /** Ignores the row's owner, because InnoDB would keep its lock even if such a condition failed. */
+    @Override
+    boolean lockRow(Row row) throws SQLException {
+        return session.first(
+                        SqlStatement.UNLOCKED,
+                        found -> true,
+                        Parameters.of("ids", row.fence().row()))
+                .isPresent();
+    }
+
+    /**
+     * A deletion times out on the shared lock of a rejected insert, which does not block an update. And a lock whose row
+     * has changed may be free, which the transaction's snapshot does not show.
+     */
+    @Override
+    Optional<Acquisition> claimInPlace(Row row, Discard discard) throws SQLException {
+        InnoDbTakeover takeover = new InnoDbTakeover(dialect, session, claim);
+        OldRow old = new OldRow(row.fence().row(), row.owner());
+        if (discard == Discard.TIMED_OUT && row.state() != State.IN_PROGRESS) {
+            return takeover.run(old, new SnapshotRule.Ignore());
+        }
+        return discard == Discard.CHANGED && claim.isLock()
+                ? takeover.run(old, new SnapshotRule.Reject(() -> {}))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.calls.locks;
+
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import io.idempotent.testing.Eventually;
+
+/** A call on a thread of its own. */
+final class Caller<T> {
+    static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    private final FutureTask<T> result;
+    private final Thread thread;
+
+    Caller(Callable<T> call) {
+        result = new FutureTask<>(call);
+        thread = new Thread(result);
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Returns once the library lets this call wait for its key, or the call has ended. */
+    Caller<T> untilItWaits() {
+        Eventually.holds(TIMEOUT, () -> result.isDone() || isInWaiters());
+        return this;
+    }
+
+    boolean hasEnded() {
+        return result.isDone();
+    }
+
+    private boolean isInWaiters() {
+        return Stream.of(thread.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().endsWith(".Waiters"));
+    }
+
+    /** Returns the call's result, or throws its exception. */
+    T get() throws Exception {
+        try {
+            return result.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException failed) {
+            throw failed.getCause() instanceof Exception cause ? cause : failed;
+        }
+    }
+}

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.calls.locks;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+import io.agroal.api.AgroalDataSource;
+import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
+import io.idempotent.testing.Application;
+import io.idempotent.testing.JtaServer;
+import io.idempotent.testing.RedisProcess;
+import io.idempotent.testing.TestDatabase;
+
+/** Three nodes with a {@link Stock} on one store. Tests race on the first two; the third prepares keys that they lack. */
+final class Cluster implements AutoCloseable {
+    static final int CONNECTIONS = 16;
+
+    /** How the nodes use their database. */
+    enum Setup {
+        PLAIN,
+        /** MariaDB has {@code innodb_snapshot_isolation}. On MySQL, this is the same as {@link #PLAIN}. */
+        SNAPSHOT_ISOLATION,
+        XA,
+        REDIS_IN_FRONT,
+        /** The database has only the counters. */
+        REDIS_ALONE
+    }
+
+    private final TestDatabase database;
+    private final TransactionIsolation isolation;
+    private final Setup setup;
+    private final Optional<RedisProcess> redis;
+    private final List<Application> nodes = new ArrayList<>();
+
+    Cluster(TestDatabase database, TransactionIsolation isolation, Setup setup) throws Exception {
+        this.database = database;
+        this.isolation = isolation;
+        this.setup = setup;
+        boolean usesRedis = setup == Setup.REDIS_IN_FRONT || setup == Setup.REDIS_ALONE;
+        this.redis = usesRedis ? Optional.of(RedisProcess.started()) : Optional.empty();
+        boolean isolatesSnapshots = setup == Setup.SNAPSHOT_ISOLATION && !database.isMySql();
+        String url = database.newUrl() + (isolatesSnapshots ? "&sessionVariables=innodb_snapshot_isolation=ON" : "");
+        for (int node = 0; node < 3; node++) {
+            nodes.add(Application.startNode(database, newPool(url), settings(), Stock.class));
+        }
+        nodes.get(0).execute(Stock.TABLE);
+        warmUp();
+    }
+
+    private AgroalDataSource newPool(String url) {
+        String provider =
+                database.isMySql() ? "com.mysql.cj.jdbc.MysqlXADataSource" : "org.mariadb.jdbc.MariaDbDataSource";
+        return setup == Setup.XA
+                ? JtaServer.xaPool(url, CONNECTIONS, provider)
+                : JtaServer.isolatedPool(url, CONNECTIONS, isolation);
+    }
+
+    private Map<String, String> settings() {
+        Map<String, String> settings = new HashMap<>(Map.of(
+                "idempotent.suppress-checks", Stock.SUPPRESSED_CHECKS,
+                "idempotent.max-waiting-calls", "64",
+                "idempotent.sql.purge-interval", "PT24H"));
+        redis.ifPresent(process -> settings.put("idempotent.redis.address", process.address()));
+        if (setup != Setup.REDIS_ALONE) {
+            settings.put("idempotent.datasource", "default");
+        }
+        return settings;
+    }
+
+    /** Loads the classes of each way to a lock, because a slow first read would look like an exhausted pool. */
+    private void warmUp() throws Exception {
+        String article = newArticle();
+        for (int node = 0; node < nodes.size(); node++) {
+            Stock stock = stock(node);
+            stock.await(article, () -> stock.addOne(article));
+            stock.inTransaction(() -> stock.await(article, () -> stock.addOne(article)));
+        }
+    }
+
+    Stock stock(int node) {
+        return nodes.get(node).bean(Stock.class);
+    }
+
+    Stock thirdNode() {
+        return stock(2);
+    }
+
+    /** Returns an article whose counter is 0, and whose locks were never used. */
+    String newArticle() throws Exception {
+        String article = UUID.randomUUID().toString();
+        thirdNode().create(article);
+        return article;
+    }
+
+    /** Changes the records of an article's keys. It does nothing if Redis has them alone. */
+    void updateRecords(String article, String assignments) {
+        if (hasRecordsInDatabase()) {
+            int rows = nodes.get(2)
+                    .execute("UPDATE idempotency_reservation SET " + assignments + " WHERE key_text LIKE '%" + article
+                            + "%'");
+            if (rows == 0) {
+                throw new IllegalStateException("The article has no record");
+            }
+        }
+    }
+
+    boolean hasRecordsInDatabase() {
+        return setup != Setup.REDIS_ALONE;
+    }
+
+    boolean hasSnapshots() {
+        return isolation == TransactionIsolation.REPEATABLE_READ;
+    }
+
+    /** Returns whether only a plain read begins a snapshot. Elsewhere, the first statement of any kind does. */
+    boolean isInnoDb() {
+        return database == TestDatabase.MARIADB;
+    }
+
+    @Override
+    public void close() {
+        nodes.forEach(Application::close);
+        redis.ifPresent(RedisProcess::close);
+    }
+}

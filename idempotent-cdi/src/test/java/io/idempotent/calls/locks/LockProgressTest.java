@@ -1,0 +1,371 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.calls.locks;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
+import io.idempotent.OperationInProgressException;
+import io.idempotent.TransactionLostException;
+import io.idempotent.testing.DatabaseSource;
+import io.idempotent.testing.LogBook;
+import io.idempotent.testing.TestDatabase;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Every caller gets its turn: if the work fits into the {@code waitLimit}, all callers of a lock run, none overlaps, and
+ * a counter under the lock loses nothing. Only a caller with a stale snapshot may be rejected, and it is told why.
+ */
+@Tag("slow")
+@Tag("mariadb")
+@ParameterizedClass
+@DatabaseSource({
+    "MARIADB, REPEATABLE_READ, PLAIN",
+    "MARIADB, READ_COMMITTED, PLAIN",
+    "MARIADB, REPEATABLE_READ, SNAPSHOT_ISOLATION",
+    "MARIADB, REPEATABLE_READ, XA",
+    "MARIADB, REPEATABLE_READ, REDIS_IN_FRONT",
+    "POSTGRESQL, READ_COMMITTED, PLAIN",
+    "POSTGRESQL, REPEATABLE_READ, PLAIN",
+    "POSTGRESQL, READ_COMMITTED, REDIS_IN_FRONT",
+    "H2, READ_COMMITTED, PLAIN",
+    "H2, REPEATABLE_READ, PLAIN",
+    "H2, READ_COMMITTED, REDIS_ALONE",
+    "HSQLDB, READ_COMMITTED, PLAIN"
+})
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class LockProgressTest {
+    /** The work under a lock takes this long, so that an overlap has time to happen. */
+    private static final Duration WORK = Duration.ofMillis(2);
+
+    @Parameter(0)
+    TestDatabase database;
+
+    @Parameter(1)
+    TransactionIsolation isolation;
+
+    @Parameter(2)
+    Cluster.Setup setup;
+
+    private Cluster cluster;
+
+    /** Which callers have begun a transaction before they ask. The others get one of their own. */
+    enum Joined {
+        NONE,
+        ALL,
+        /** Each node has callers of both kinds, unless it has only one caller. */
+        MIXED;
+
+        boolean includes(int caller) {
+            return this == ALL || (this == MIXED && (caller + caller / 2) % 2 == 0);
+        }
+    }
+
+    enum Key {
+        NEW,
+        USED,
+        USED_ON_ANOTHER_NODE,
+        PAST_ITS_RETENTION,
+        WITH_AN_EXPIRED_LEASE,
+        RELEASED_BY_A_FAILURE
+    }
+
+    /** What a caller's transaction does before it asks for the key. */
+    enum Before {
+        NOTHING,
+        WRITE,
+        READ,
+        ANOTHER_LOCK
+    }
+
+    record Race(Joined joined, int callers, int nodes, Key key, Before before) {}
+
+    @BeforeParameterizedClassInvocation(injectArguments = false)
+    void start() throws Exception {
+        cluster = new Cluster(database, isolation, setup);
+    }
+
+    @AfterParameterizedClassInvocation(injectArguments = false)
+    void stop() {
+        cluster.close();
+    }
+
+    static Stream<Race> races() {
+        List<Race> races = new ArrayList<>();
+        for (Joined joined : Joined.values()) {
+            for (Before before : joined == Joined.NONE ? List.of(Before.NOTHING) : List.of(Before.values())) {
+                for (Key key : Key.values()) {
+                    for (int nodes = 1; nodes <= 2; nodes++) {
+                        races.add(new Race(joined, 2, nodes, key, before));
+                        races.add(new Race(joined, 8, nodes, key, before));
+                    }
+                }
+            }
+        }
+        return races.stream();
+    }
+
+    static Stream<Race> racesOnANewKey() {
+        return races().filter(race -> race.key() == Key.NEW);
+    }
+
+    @ParameterizedTest
+    @MethodSource("races")
+    void everyCallerOfALock_runsAlone_andLosesNoUpdate(Race race) throws Exception {
+        String article = prepareKey(race);
+        int before = cluster.thirdNode().readTotal(article);
+        AtomicInteger inside = new AtomicInteger();
+        List<Optional<Integer>> results = runTogether(
+                race,
+                article,
+                () -> {},
+                stock -> stock.await(article, () -> {
+                    assertThat(inside.incrementAndGet()).as("callers inside").isOne();
+                    try {
+                        int total = stock.readTotal(article) + 1;
+                        LockSupport.parkNanos(WORK.toNanos());
+                        stock.setTotal(article, total);
+                        return total;
+                    } finally {
+                        inside.decrementAndGet();
+                    }
+                }));
+
+        List<Integer> totals = results.stream().flatMap(Optional::stream).toList();
+        assertThat(totals).isNotEmpty().doesNotHaveDuplicates();
+        assertThat(cluster.thirdNode().readTotal(article)).isEqualTo(before + totals.size());
+    }
+
+    static Stream<Object[]> racesBehindAFirstCall() {
+        return racesOnANewKey().flatMap(race -> Stream.of(new Object[] {race, true}, new Object[] {race, false}));
+    }
+
+    @ParameterizedTest
+    @MethodSource("racesBehindAFirstCall")
+    void firstCallRollsBack_oneDuplicateRuns_andTheOthersGetItsResult(Race race, boolean isFirstJoined)
+            throws Exception {
+        if (!cluster.hasRecordsInDatabase() && race.joined() != Joined.NONE) {
+            // Without a database, only four duplicates of a node wait inside transactions.
+            race = new Race(race.joined(), Math.min(race.callers(), 4), race.nodes(), race.key(), race.before());
+        }
+        String article = cluster.newArticle();
+        Stock first = cluster.stock(0);
+        Pause pause = new Pause();
+        Caller<Integer> failing = pause.holds(() ->
+                call(first, isFirstJoined, stock -> stock.once(article, () -> pause.before(LockProgressTest::fail))));
+
+        List<Optional<Integer>> results =
+                runTogether(race, article, pause::release, stock -> stock.once(article, () -> stock.addOne(article)));
+
+        assertThatThrownBy(failing::get).isInstanceOf(IllegalStateException.class);
+        List<Integer> totals = results.stream().flatMap(Optional::stream).toList();
+        assertThat(totals).allMatch(total -> total == 1);
+        assertThat(cluster.thirdNode().readTotal(article)).isEqualTo(Math.min(1, totals.size()));
+    }
+
+    /** How a lock turns a call away. */
+    enum Refusing {
+        SKIP,
+        REJECT;
+
+        boolean run(Stock stock, String article, Callable<Integer> work) throws Exception {
+            try {
+                return this == SKIP ? stock.skip(article, work).isPresent() : stock.reject(article, work) > 0;
+            } catch (OperationInProgressException taken) {
+                return false;
+            }
+        }
+    }
+
+    /** When the other holder has the lock, relative to the caller's first step. */
+    enum Holding {
+        AFTER_THE_STEP,
+        DURING_THE_STEP,
+        /** The caller is also turned away once, before the holder ends. */
+        DURING_A_FIRST_TRY
+    }
+
+    static Stream<Object[]> freeLocks() {
+        List<Object[]> cases = new ArrayList<>();
+        for (Refusing refusing : Refusing.values()) {
+            for (Before before : Before.values()) {
+                for (Holding holding : Holding.values()) {
+                    cases.add(new Object[] {refusing, before, holding, true});
+                    cases.add(new Object[] {refusing, before, holding, false});
+                }
+            }
+        }
+        return cases.stream();
+    }
+
+    @ParameterizedTest
+    @MethodSource("freeLocks")
+    void lockThatIsFreeAgain_isTaken_orTheStaleSnapshotIsReported(
+            Refusing refusing, Before before, Holding holding, boolean isHolderJoined) throws Exception {
+        String article = cluster.newArticle();
+        Stock stock = cluster.stock(0);
+        Stock other = cluster.stock(1);
+        assertThat(refusing.run(stock, article, () -> stock.addOne(article))).isTrue();
+        Step firstStep = prepareStep(before, stock, article);
+        Pause held = new Pause();
+        Pause ready = new Pause();
+        Callable<Boolean> hold = () -> call(
+                other,
+                isHolderJoined,
+                any -> refusing.run(other, article, () -> held.before(() -> other.addOne(article))));
+        Callable<Boolean> ask = () -> stock.inTransaction(() -> {
+            firstStep.take();
+            if (holding == Holding.DURING_A_FIRST_TRY) {
+                assertThat(refusing.run(stock, article, LockProgressTest::fail)).isFalse();
+            }
+            return ready.before(() -> refusing.run(stock, article, () -> stock.addOne(article)));
+        });
+        boolean isAfter = holding == Holding.AFTER_THE_STEP;
+        Caller<Boolean> earlier = isAfter ? ready.holds(ask) : held.holds(hold);
+        Caller<Boolean> later = isAfter ? held.holds(hold) : ready.holds(ask);
+        held.release();
+        assertThat((isAfter ? later : earlier).get()).isTrue();
+
+        boolean mayBeStale = cluster.hasSnapshots() && beginsSnapshot(before, holding);
+        try (LogBook log = LogBook.open()) {
+            ready.release();
+            Optional<Boolean> hasRun = outcomeOf(isAfter ? earlier : later, mayBeStale);
+            if (hasRun.equals(Optional.of(false))) {
+                assertThat(mayBeStale).as("the snapshot may be stale").isTrue();
+                assertThat(log.warnings()).anyMatch(warning -> warning.matches("IDEMPOTENT-735.*READ COMMITTED.*"));
+            }
+            assertThat(cluster.thirdNode().readTotal(article)).isEqualTo(hasRun.orElse(false) ? 3 : 2);
+        }
+    }
+
+    private boolean beginsSnapshot(Before before, Holding holding) {
+        boolean triesFirst = holding == Holding.DURING_A_FIRST_TRY;
+        return cluster.isInnoDb()
+                ? before == Before.READ || (triesFirst && before != Before.NOTHING)
+                : triesFirst || before != Before.NOTHING;
+    }
+
+    private interface Step {
+        void take() throws Exception;
+    }
+
+    private interface Use<T> {
+        T of(Stock stock) throws Exception;
+    }
+
+    private static <T> T fail() {
+        throw new IllegalStateException("The call fails as planned");
+    }
+
+    private static <T> T call(Stock stock, boolean isJoined, Use<T> use) throws Exception {
+        return isJoined ? stock.inTransaction(() -> use.of(stock)) : use.of(stock);
+    }
+
+    /** The last use of a key decides whether a claim or a reservation has written its row, so both kinds occur. */
+    private String prepareKey(Race race) throws Exception {
+        String article = cluster.newArticle();
+        boolean isJoined = race.callers() == 2;
+        Use<Integer> use = stock -> stock.await(article, () -> stock.addOne(article));
+        switch (race.key()) {
+            case NEW -> {}
+            case USED -> {
+                call(cluster.stock(1), isJoined, use);
+                call(cluster.stock(0), isJoined, use);
+            }
+            case USED_ON_ANOTHER_NODE -> call(cluster.thirdNode(), isJoined, use);
+            case PAST_ITS_RETENTION -> {
+                call(cluster.stock(0), isJoined, use);
+                cluster.updateRecords(article, "expires_at = 1");
+            }
+            case WITH_AN_EXPIRED_LEASE -> {
+                call(cluster.stock(0), false, use);
+                cluster.updateRecords(article, "state = 'P', lease_until = 1");
+            }
+            case RELEASED_BY_A_FAILURE -> {
+                call(cluster.stock(0), isJoined, use);
+                assertThatThrownBy(() -> cluster.stock(0).await(article, LockProgressTest::fail))
+                        .isInstanceOf(IllegalStateException.class);
+            }
+        }
+        return article;
+    }
+
+    private Step prepareStep(Before before, Stock stock, String article) throws Exception {
+        String other = cluster.newArticle();
+        if (before == Before.ANOTHER_LOCK) {
+            stock.inTransaction(() -> stock.await(other, () -> 0));
+        }
+        return switch (before) {
+            case NOTHING -> () -> {};
+            case WRITE -> () -> stock.setTotal(other, 1);
+            case READ -> () -> stock.readTotal(article);
+            case ANOTHER_LOCK -> () -> stock.await(other, () -> 0);
+        };
+    }
+
+    /**
+     * Lets all callers take their first step, and then ask at once. Returns each caller's result, which is empty if it
+     * was rightly rejected for a stale snapshot.
+     */
+    private List<Optional<Integer>> runTogether(Race race, String article, Step whenAllAsk, Use<Integer> use)
+            throws Exception {
+        CountDownLatch ready = new CountDownLatch(race.callers());
+        List<Caller<Integer>> callers = new ArrayList<>();
+        for (int caller = 0; caller < race.callers(); caller++) {
+            Stock stock = cluster.stock(caller % race.nodes());
+            boolean isJoined = race.joined().includes(caller);
+            Step firstStep = prepareStep(isJoined ? race.before() : Before.NOTHING, stock, article);
+            callers.add(new Caller<>(() -> call(stock, isJoined, any -> {
+                firstStep.take();
+                ready.countDown();
+                Pause.await(ready);
+                return use.of(stock);
+            })));
+        }
+        callers.forEach(Caller::untilItWaits);
+        whenAllAsk.take();
+        List<Optional<Integer>> results = new ArrayList<>();
+        for (int caller : IntStream.range(0, race.callers()).toArray()) {
+            results.add(outcomeOf(callers.get(caller), race.joined().includes(caller) && mayBeStale(race)));
+        }
+        return results;
+    }
+
+    /** Outside InnoDB, even the try to take the lock begins a snapshot. A node tries only if none of its calls has it. */
+    private boolean mayBeStale(Race race) {
+        boolean hasSnapshot =
+                cluster.isInnoDb() ? race.before() == Before.READ : race.before() != Before.NOTHING || race.nodes() > 1;
+        return cluster.hasSnapshots() && hasSnapshot;
+    }
+
+    private static <T> Optional<T> outcomeOf(Caller<T> caller, boolean mayBeStale) throws Exception {
+        try {
+            return Optional.of(caller.get());
+        } catch (TransactionLostException rejected) {
+            if (!mayBeStale) {
+                throw rejected;
+            }
+            assertThat(rejected).hasMessageContaining("READ COMMITTED");
+            return Optional.empty();
+        }
+    }
+}
