@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.locks;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,7 +48,9 @@ final class Cluster implements AutoCloseable {
         boolean isolatesSnapshots = setup == Setup.SNAPSHOT_ISOLATION && !database.isMySql();
         String url = database.newUrl() + (isolatesSnapshots ? "&sessionVariables=innodb_snapshot_isolation=ON" : "");
         for (int node = 0; node < 3; node++) {
-            nodes.add(Application.startNode(database, newPool(url), settings(), Stock.class));
+            AgroalDataSource pool = newPool(url);
+            nodes.add(Application.startNode(database, pool, settings(), Stock.class));
+            openConnections(pool, node < 2 ? CONNECTIONS - 4 : 0);
         }
         nodes.get(0).execute(Stock.TABLE);
         warmUp();
@@ -58,6 +62,17 @@ final class Cluster implements AutoCloseable {
         return setup == Setup.XA
                 ? JtaServer.xaPool(url, CONNECTIONS, provider)
                 : JtaServer.isolatedPool(url, CONNECTIONS, isolation);
+    }
+
+    /** A busy machine can take so long to open a connection that a waiting call takes the pool for exhausted. */
+    private static void openConnections(AgroalDataSource pool, int count) throws SQLException {
+        List<Connection> open = new ArrayList<>();
+        while (open.size() < count) {
+            open.add(pool.getConnection());
+        }
+        for (Connection connection : open) {
+            connection.close();
+        }
     }
 
     private Map<String, String> settings() {

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.locks;
 
+import java.sql.SQLTransactionRollbackException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,10 +135,7 @@ class LockProgressTest {
         String article = prepareKey(race);
         int before = cluster.thirdNode().readTotal(article);
         AtomicInteger inside = new AtomicInteger();
-        List<Optional<Integer>> results = runTogether(
-                race,
-                article,
-                () -> {},
+        List<Optional<Integer>> results = runTogether(race, article, mayLockBeStale(race), () -> {},
                 stock -> stock.await(article, () -> {
                     assertThat(inside.incrementAndGet()).as("callers inside").isOne();
                     try {
@@ -174,7 +172,7 @@ class LockProgressTest {
                 call(first, isFirstJoined, stock -> stock.once(article, () -> pause.before(LockProgressTest::fail))));
 
         List<Optional<Integer>> results =
-                runTogether(race, article, pause::release, stock -> stock.once(article, () -> stock.addOne(article)));
+                runTogether(race, article, mayDuplicateBeStale(race), pause::release, stock -> stock.once(article, () -> stock.addOne(article)));
 
         assertThatThrownBy(failing::get).isInstanceOf(IllegalStateException.class);
         List<Integer> totals = results.stream().flatMap(Optional::stream).toList();
@@ -326,7 +324,7 @@ class LockProgressTest {
      * Lets all callers take their first step, and then ask at once. Returns each caller's result, which is empty if it
      * was rightly rejected for a stale snapshot.
      */
-    private List<Optional<Integer>> runTogether(Race race, String article, Step whenAllAsk, Use<Integer> use)
+    private List<Optional<Integer>> runTogether(Race race, String article, boolean mayBeStale, Step whenAllAsk, Use<Integer> use)
             throws Exception {
         CountDownLatch ready = new CountDownLatch(race.callers());
         List<Caller<Integer>> callers = new ArrayList<>();
@@ -344,20 +342,26 @@ class LockProgressTest {
         callers.forEach(Caller::untilItWaits);
         whenAllAsk.take();
         List<Optional<Integer>> results = new ArrayList<>();
-        for (int caller : IntStream.range(0, race.callers()).toArray()) {
-            results.add(outcomeOf(callers.get(caller), race.joined().includes(caller) && mayBeStale(race)));
+        for (int caller = 0; caller < race.callers(); caller++) {
+            results.add(outcomeOf(callers.get(caller), race.joined().includes(caller) && mayBeStale));
         }
         return results;
     }
 
     /** Outside InnoDB, even the try to take the lock begins a snapshot. A node tries only if none of its calls has it. */
-    private boolean mayBeStale(Race race) {
+    private boolean mayLockBeStale(Race race) {
         boolean hasSnapshot =
                 cluster.isInnoDb() ? race.before() == Before.READ : race.before() != Before.NOTHING || race.nodes() > 1;
         return cluster.hasSnapshots() && hasSnapshot;
     }
 
-    private static <T> Optional<T> outcomeOf(Caller<T> caller, boolean mayBeStale) throws Exception {
+    /** A duplicate reads past its snapshot, unless the database aborts its transaction for that. */
+    private boolean mayDuplicateBeStale(Race race) {
+        boolean mayAbort = setup == Cluster.Setup.SNAPSHOT_ISOLATION && race.before() == Before.READ;
+        return cluster.hasSnapshots() && (mayAbort || !cluster.isInnoDb());
+    }
+
+    private <T> Optional<T> outcomeOf(Caller<T> caller, boolean mayBeStale) throws Exception {
         try {
             return Optional.of(caller.get());
         } catch (TransactionLostException rejected) {
@@ -365,6 +369,12 @@ class LockProgressTest {
                 throw rejected;
             }
             assertThat(rejected).hasMessageContaining("READ COMMITTED");
+            return Optional.empty();
+        } catch (SQLTransactionRollbackException conflict) {
+            // H2 takes a snapshot of each table, and itself rejects the work's update of a row that has changed since.
+            if (!mayBeStale || database != TestDatabase.H2) {
+                throw conflict;
+            }
             return Optional.empty();
         }
     }

@@ -171,15 +171,7 @@ final class TransactionWaiters {
         }
 
         Acquisition run(Acquisition first) {
-            Acquisition last = mayGoOn()
-                    ? waiters.waitUntil(
-                            call.operation().warnings(),
-                            call.definition().waitLimit(),
-                            turn,
-                            treatFirstStaleAsPending(first),
-                            () -> retry.untilSent().apply(treatFirstStaleAsPending(turn.resume(this::poll))),
-                            this::mayGoOn)
-                    : first;
+            Acquisition last = mayGoOn() ? treatFirstStaleAsPending(pollUntilLimit(first)) : first;
             if (canOutwait(call, last)) {
                 reasonToWarn.ifPresent(reason -> warn(call, reason));
             }
@@ -191,6 +183,16 @@ final class TransactionWaiters {
                 warnOfOldSnapshot(call);
             }
             return last;
+        }
+
+        private Acquisition pollUntilLimit(Acquisition first) {
+            return waiters.waitUntil(
+                    call.operation().warnings(),
+                    call.definition().waitLimit(),
+                    turn,
+                    treatFirstStaleAsPending(first),
+                    () -> retry.untilSent().apply(treatFirstStaleAsPending(turn.resume(this::poll))),
+                    this::mayGoOn);
         }
 
         private boolean mayGoOn() {

@@ -125,6 +125,12 @@ final class H2Dialect extends StandardDialect {
         };
     }
 
+    /** H2 reports such a conflict as a deadlock. A claim waits for no lock, so it meets no real deadlock. */
+    @Override
+    public boolean isSnapshotConflict(SQLException error) {
+        return "40001".equals(error.getSQLState());
+    }
+
     @Override
     public Optional<String> schemaOf(Connection connection, String table) {
         try (Statement statement = connection.createStatement();

@@ -37,7 +37,7 @@ final class PostgresClaim extends StandardClaim {
     static final Sql INSERT = Sql.of(
             Locks.SEVERAL,
             INSERT_INTO + """
-            SELECT {call_values} :state, CAST(:result AS BYTEA), 1, t, t, t, t + :retention
+            SELECT {call_values} :state, CAST(:result AS BYTEA), :first_attempt, t, t, t, t + :retention
             FROM (SELECT {present} AS t) AS clock
             """ + "WHERE CASE WHEN " + isDuplicate(":digest", "t") + " THEN FALSE ELSE " + locks(":lock")
                     + " END ON CONFLICT (digest) DO NOTHING");
@@ -98,7 +98,9 @@ final class PostgresClaim extends StandardClaim {
     @Override
     Insert insert() throws SQLException {
         long sentAt = System.nanoTime();
-        if (session.update(INSERT, parameters(claim)) == 0) {
+        // The row of a lock is inserted as retired, so that the next claim can lock it without a savepoint.
+        int attempt = claim.isLock() ? Row.FencingToken.MAX_ATTEMPT : 1;
+        if (session.update(INSERT, parameters(claim).and("first_attempt", attempt)) == 0) {
             return Insert.SKIPPED;
         }
         FreshClaim.remember(session, List.of(claim), sentAt);

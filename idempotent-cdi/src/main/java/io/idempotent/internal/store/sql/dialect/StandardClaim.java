@@ -34,6 +34,8 @@ import io.idempotent.spi.Digest;
 class StandardClaim {
     private static final int ROUNDS = 3;
     private static final int RETRIES = 3;
+    private static final String SAVEPOINT = "idempotent_claim";
+    private static final String NO_SUCH_SAVEPOINT = "3B001";
 
     /** The result of trying to insert the claim's row. */
     enum Insert {
@@ -226,13 +228,36 @@ class StandardClaim {
     }
 
     /**
-     * Locks a row without waiting. Returns false if another transaction has locked, taken over or removed it. The lock
-     * of a row that a reservation has just taken over would keep that call from ending.
+     * Locks a row without waiting. Returns false if another transaction has locked, taken over or removed it.
+     *
+     * <p>If a reservation takes the row over during the statement, the database keeps the lock all the same. That call
+     * could then not end while this one waits for it, so a savepoint gives the lock back. No reservation takes over a
+     * retired row.
      */
     boolean lockRow(Row row) throws SQLException {
-        return session.first(
-                        SqlStatement.LOCK_AS_READ, found -> true, row.asRead().and("digest", digest))
-                .isPresent();
+        boolean mayWait = claim.isLock() || claim.released().isPresent();
+        if (!mayWait || row.fence().isLast()) {
+            return lockAsRead(row);
+        }
+        StandardDialect.execute(session.connection(), "SAVEPOINT " + SAVEPOINT);
+        boolean isLocked = lockAsRead(row);
+        try {
+            if (!isLocked) {
+                StandardDialect.execute(session.connection(), "ROLLBACK TO SAVEPOINT " + SAVEPOINT);
+            }
+            StandardDialect.execute(session.connection(), "RELEASE SAVEPOINT " + SAVEPOINT);
+        } catch (SQLException failure) {
+            // With autosave and cleanupSavepoints, PostgreSQL's driver can release the savepoint, and survives this error.
+            if (!NO_SUCH_SAVEPOINT.equals(failure.getSQLState())) {
+                throw failure;
+            }
+        }
+        return isLocked;
+    }
+
+    private boolean lockAsRead(Row row) throws SQLException {
+        Parameters values = row.asRead().and("digest", digest);
+        return session.first(SqlStatement.LOCK_AS_READ, found -> true, values).isPresent();
     }
 
     /** Deletes a row that this transaction has locked. */
