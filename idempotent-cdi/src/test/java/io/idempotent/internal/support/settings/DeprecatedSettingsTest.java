@@ -48,7 +48,7 @@ class DeprecatedSettingsTest {
 
     @Test
     void allAreDocumented() throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "operations/upgrading.md"));
+        String page = Files.readString(Path.of("..", "docs", "reference/defaults.md"));
 
         assertThat(Pattern.compile("idempotent\\.[a-z.-]+")
                         .matcher(page.substring(page.indexOf("## Deprecated settings")))
