@@ -12,16 +12,19 @@ import jakarta.enterprise.inject.Typed;
 import jakarta.inject.Inject;
 
 import io.idempotent.Idempotent;
+import io.idempotent.WhenSucceeded;
 import io.idempotent.spi.Attempts;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-/** A bean that extends a bean inherits its operation. */
+/** A bean that extends a bean inherits its operation, unless it overrides the annotated method. */
 @Tag("deferred")
 class ExtendedBeansTest {
     @Test
@@ -91,6 +94,90 @@ class ExtendedBeansTest {
                     .singleElement()
                     .asString()
                     .contains("IDEMPOTENT-109", "has the operation name");
+        }
+    }
+
+    @Test
+    void overrideWithoutTheAnnotation_runsForEveryDuplicate_andIsWarnedOf() {
+        try (LogBook log = LogBook.open();
+                Application application = Application.start(Refusal.MEMORY, Postcard.class)) {
+            Postcard postcard = application.bean(Postcard.class);
+
+            assertThat(postcard.confirm("1")).isNotEqualTo(postcard.confirm("1"));
+            assertThat(log.warnings()).anyMatch(warning -> warning.startsWith("IDEMPOTENT-116"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {AnnotatedOverride.class, OverrideInAnnotatedClass.class, AnnotatedImplementation.class})
+    void overrideWithItsOwnOrItsClassesAnnotation_runsOncePerKey(Class<? extends Signing> bean) {
+        try (LogBook log = LogBook.open();
+                Application application = Application.start(Refusal.MEMORY, bean)) {
+            Signing signing = application.bean(bean);
+
+            assertThat(signing.sign("1")).isEqualTo(signing.sign("1")).isNotEqualTo(signing.sign("2"));
+            assertThat(log.warnings()).noneMatch(warning -> warning.matches("(?s)IDEMPOTENT-(108|109|116) .*"));
+        }
+    }
+
+    @ApplicationScoped
+    static class Postcard extends Mailer {
+        @Override
+        UUID confirm(String order) {
+            return UUID.randomUUID();
+        }
+    }
+
+    interface Signing {
+        UUID sign(String order);
+    }
+
+    abstract static class Signer implements Signing {
+        @Override
+        @Idempotent(name = "sign", key = "#{order}")
+        public UUID sign(String order) {
+            return UUID.randomUUID();
+        }
+    }
+
+    @ApplicationScoped
+    static class AnnotatedOverride extends Signer {
+        @Override
+        @Idempotent(name = "sign", key = "#{order}")
+        public UUID sign(String order) {
+            return super.sign(order);
+        }
+    }
+
+    @Idempotent(key = "#{order}")
+    abstract static class AnnotatedClass implements Signing {
+        @Override
+        public UUID sign(String order) {
+            return UUID.randomUUID();
+        }
+    }
+
+    @ApplicationScoped
+    static class OverrideInAnnotatedClass extends AnnotatedClass {
+        @Override
+        public UUID sign(String order) {
+            return super.sign(order);
+        }
+    }
+
+    /** If these attributes applied, a duplicate would run. */
+    interface RepeatedSigning extends Signing {
+        @Override
+        @Idempotent(name = "sign", key = "#{order}", whenSucceeded = WhenSucceeded.RUN_AGAIN)
+        UUID sign(String order);
+    }
+
+    @ApplicationScoped
+    static class AnnotatedImplementation implements RepeatedSigning {
+        @Override
+        @Idempotent(name = "sign", key = "#{order}")
+        public UUID sign(String order) {
+            return UUID.randomUUID();
         }
     }
 
