@@ -387,6 +387,23 @@ const TIME_FORMATS = {
   "HTTP's format": (time) => new Date(time).toUTCString(),
 };
 
+for (const header of ["X-Nonce", "X-Scan-Timestamp"]) {
+  test(`quick calls that only ${header} tells apart count once, unless that value is their action`, async () => {
+    const scanThrice = async (body, optionsFor) => {
+      for (let scans = 0; scans < 3; scans++) {
+        const value = String(Date.now());
+        await client.fetchOnce(ORDERS, { method: "POST", body, headers: { [header]: value } }, optionsFor(value));
+        mock.timers.tick(150);
+      }
+    };
+    mock.timers.setTime(Date.UTC(2027, 0, 1));
+    await scanThrice("a", () => ({}));
+    assert.equal(fetch.mock.callCount(), 1);
+    await scanThrice("b", (action) => ({ action }));
+    assertOutcome("abbb", 0);
+  });
+}
+
 for (const [library, send] of Object.entries(LIBRARIES)) {
   const sendFor = (tenant) => send("a", { "X-Tenant": tenant });
   const sendTraced = () => send("a", { "X-Trace": randomUUID() });
