@@ -119,7 +119,9 @@ public final class KeyLayout {
 
     /**
      * Returns whether the wanted text is a whole part of a key, or the whole key. If no way to split the key gives its
-     * digest, as when the digest includes a caller, whatever stands between two separators counts as a part.
+     * digest, whatever stands between two separators counts as a part. That happens if the digest includes a caller, if
+     * the text has very many separators, or if a part is binary, hashed, cut off or of a type that is not in
+     * {@link #TYPES}.
      *
      * @param mayBeCut whether the text may end in the middle of a part
      * @param hasDigest tests whether a list of parts gives the record's digest
