@@ -85,6 +85,22 @@ tests:
           - { labels: '{alertname="LeasesLost", severity="ticket", job="shop", idempotent_operation="pay"}', value: 1 }
           - { labels: '{alertname="LeasesLost", severity="ticket", job="shop", idempotent_operation="ship"}', value: 1 }
 
+  - name: The first lost lease after a restart gets a ticket, although the count is 1 again
+    interval: 1m
+    input_series:
+      - { series: 'idempotent_calls_waiting{job="shop", instance="a"}', values: 0x149 stale 0x49 stale 0x99 }
+      - { series: 'idempotent_call_duration_seconds_count{job="shop", instance="a", idempotent_operation="pay", idempotent_outcome="lease_lost"}', values: 1x149 stale 1x49 stale _x9 1x90 }
+      - { series: 'idempotent_call_duration_milliseconds_count{job="shop", instance="a", idempotent_operation="ship", idempotent_outcome="lease_lost"}', values: 1x149 stale 1x49 stale _x9 1x90 }
+    promql_expr_test:
+      - { eval_time: 155m, expr: *firing, exp_samples: [] } # One scrape has failed.
+      - { eval_time: 205m, expr: *firing, exp_samples: [] } # The node has restarted.
+      - eval_time: 215m
+        expr: *firing
+        exp_samples:
+          - { labels: '{alertname="LeasesLost", severity="ticket", job="shop", idempotent_operation="pay"}', value: 1 }
+          - { labels: '{alertname="LeasesLost", severity="ticket", job="shop", idempotent_operation="ship"}', value: 1 }
+      - { eval_time: 275m, expr: *firing, exp_samples: [] }
+
   - name: An overdue job gets a ticket
     interval: 1m
     input_series:

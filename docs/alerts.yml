@@ -30,15 +30,22 @@ groups:
           summary: "{{ $labels.idempotent_operation }}: calls are rejected, because their database, its pool or Redis is unavailable."
           runbook: docs/operations/runbooks.md#other-symptoms
       - alert: LeasesLost
-        # A series begins with its first loss, which increase() does not count.
+        # A series begins with its first loss, which increase() does not count. So the rule also looks for a series that is
+        # new, and for one without which its node has reported, for example after a restart.
         expr: >
           sum by (job, idempotent_operation) (
             increase(idempotent_call_duration_seconds_count{idempotent_outcome="lease_lost"}[1h]) > 0
             or (idempotent_call_duration_seconds_count{idempotent_outcome="lease_lost"}
               unless last_over_time(idempotent_call_duration_seconds_count{idempotent_outcome="lease_lost"}[1h] offset 1h))
+            or (idempotent_call_duration_seconds_count{idempotent_outcome="lease_lost"}
+              and count_over_time(idempotent_call_duration_seconds_count{idempotent_outcome="lease_lost"}[1h])
+                < on (job, instance) group_left max by (job, instance) (count_over_time(idempotent_calls_waiting[1h])))
             or increase(idempotent_call_duration_milliseconds_count{idempotent_outcome="lease_lost"}[1h]) > 0
             or (idempotent_call_duration_milliseconds_count{idempotent_outcome="lease_lost"}
-              unless last_over_time(idempotent_call_duration_milliseconds_count{idempotent_outcome="lease_lost"}[1h] offset 1h)))
+              unless last_over_time(idempotent_call_duration_milliseconds_count{idempotent_outcome="lease_lost"}[1h] offset 1h))
+            or (idempotent_call_duration_milliseconds_count{idempotent_outcome="lease_lost"}
+              and count_over_time(idempotent_call_duration_milliseconds_count{idempotent_outcome="lease_lost"}[1h])
+                < on (job, instance) group_left max by (job, instance) (count_over_time(idempotent_calls_waiting[1h]))))
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.idempotent_operation }}: a call paused for longer than its lease."

@@ -24,6 +24,9 @@ public final class Dashboards {
             Set.of("idempotent_operation", "idempotent_outcome", "idempotent_answer", "idempotent_datasource");
     private static final Pattern OF_MICROPROFILE = Pattern.compile("idempotent_(application|call_buckets_total)");
 
+    /** Queries read this gauge to see whether a node reports. It has none of the {@link #LABELS}. */
+    private static final String PER_NODE = "idempotent_calls_waiting";
+
     /** The text after this is a query of its own, which tells a zero from missing data. */
     private static final Pattern FALLBACK = Pattern.compile(" or \\(0 \\* | unless on \\(\\) ");
 
@@ -78,7 +81,7 @@ public final class Dashboards {
             assertTrue(
                     scraped.lines()
                             .filter(line -> line.matches(metric + "[{ ].*"))
-                            .anyMatch(sample -> names(sample).toList().containsAll(labels)),
+                            .anyMatch(sample -> metric.equals(PER_NODE) || names(sample).toList().containsAll(labels)),
                     () -> "No " + metric + labels + " in " + scraped);
         }
     }

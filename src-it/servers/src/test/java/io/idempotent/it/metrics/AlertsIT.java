@@ -35,13 +35,17 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @Tag("slow")
 @Tag("long")
 class AlertsIT {
+    private static final int FIRST_CALLS = 5;
+
     private final ServerProcess first = new PayaraMicroServer("Payara alerts one", "payara-micro", Jdk.from(17));
     private final ServerProcess second = new PayaraMicroServer("Payara alerts two", "payara-micro", Jdk.from(17));
     private final Panels panels;
+    private final Panels payments;
     private final List<Http> nodes = new ArrayList<>();
 
     AlertsIT() throws IOException {
         panels = Panels.parse(Page.source("docs/grafana.json"));
+        payments = Panels.parse(Page.source("docs/grafana.json"), "till-pay");
     }
 
     @Test
@@ -55,6 +59,7 @@ class AlertsIT {
             try (Prometheus prometheus = Prometheus.startAsInManual(
                     nodes.get(0).address(""), nodes.get(1).address(""))) {
                 playHangingJob(prometheus);
+                playFirstOutcomes(prometheus);
                 playHealthyTraffic(prometheus);
                 assertPanelsHaveData(prometheus);
                 playKilledNode(prometheus);
@@ -70,6 +75,18 @@ class AlertsIT {
         assertThat(prometheus.labels(FIRING, "idempotent_operation")).containsExactly("report");
         nodes.forEach(node -> node.call("reports/release"));
         prometheus.awaitOnly();
+    }
+
+    /** Each series begins with these calls and does not rise again, so {@code rate} and {@code increase} would be 0. */
+    private void playFirstOutcomes(Prometheus prometheus) {
+        assertThat(Stream.of("", "", "", "", "?amount=5")
+                        .map(query -> nodes.get(0).call("till/pay/first" + query).statusCode()))
+                .containsExactly(200, 200, 200, 200, 422);
+
+        prometheus.awaitValues(payments.countCalls("Calls a minute"), (double) FIRST_CALLS);
+        prometheus.awaitValues(payments.countCalls("Duplicates a minute"), 3.0);
+        prometheus.awaitValues(payments.countCalls("Trouble a minute"), 1.0);
+        prometheus.awaitValues(payments.query("Duplicates stopped"), 3.0);
     }
 
     /** Slow queries keep both pools full for longer than any alert needs. */
@@ -89,17 +106,10 @@ class AlertsIT {
         assertThat(prometheus.labels("last_over_time(" + FIRING + "[50s])", "alertname"))
                 .isEmpty();
         prometheus.awaitValues(
-                "sum(idempotent_call_duration_seconds_count{idempotent_operation='till-pay'})", 2.0 * orders);
+                "sum(idempotent_call_duration_seconds_count{idempotent_operation='till-pay'})", FIRST_CALLS + 2.0 * orders);
     }
 
     private void assertPanelsHaveData(Prometheus prometheus) {
-        boolean showsRejections = Eventually.becomesTrue(LIMIT, () -> {
-            assertThat(nodes.get(0).call("till/pay/0?amount=5").statusCode()).isEqualTo(422);
-            return prometheus
-                    .labels(panels.query("Trouble a minute") + " > 0", "idempotent_outcome")
-                    .contains("key_reused");
-        });
-        assertThat(showsRejections).as("rejected calls count as trouble").isTrue();
         prometheus.awaitData(panels);
         prometheus.awaitValues(panels.query("In doubt"), 0.0);
         prometheus.awaitValues(panels.query("Database"), 1.0);
@@ -115,6 +125,12 @@ class AlertsIT {
 
         prometheus.awaitOnly("CallsInDoubt", "MetricsMissing");
         prometheus.awaitValues(panels.query("In doubt"), 1.0);
+        assertThat(nodes.get(0).call("till/charge/2").statusCode()).isEqualTo(500);
+        assertThat(Eventually.becomesTrue(LIMIT, () -> prometheus
+                        .labels(panels.query("Trouble a minute") + " > 0", "idempotent_outcome")
+                        .contains("in_doubt")))
+                .as("a call in doubt counts as trouble")
+                .isTrue();
         nodes.get(0).call("till/settle");
         prometheus.awaitOnly("MetricsMissing");
     }

@@ -18,8 +18,13 @@ import static org.assertj.core.api.Assertions.assertThat;
  * @param queries the query of each panel by the panel's title
  */
 record Panels(Map<String, String> queries) {
-    /** Reads each panel's query, and fills in the variables as Grafana does. */
+    /** Reads each panel's query, and fills in the variables as Grafana does for all operations and ten minutes. */
     static Panels parse(String json) {
+        return parse(json, ".*");
+    }
+
+    /** Reads each panel's query as it is after a user has selected one operation. */
+    static Panels parse(String json, String operation) {
         JsonObject dashboard = Json.createReader(new StringReader(json)).readObject();
         Map<String, String> queries = new HashMap<>();
         for (JsonObject panel : dashboard.getJsonArray("panels").getValuesAs(JsonObject.class)) {
@@ -27,12 +32,17 @@ record Panels(Map<String, String> queries) {
             String query = panel.getJsonArray("targets").getJsonObject(0).getString("expr");
             queries.put(
                     panel.getString("title"),
-                    query.replace("$operation", ".*").replaceAll("\\$__(range|rate_interval)", "10m"));
+                    query.replace("$operation", operation).replaceAll("\\$__(range|rate_interval)", "10m"));
         }
         return new Panels(queries);
     }
 
     String query(String title) {
         return Objects.requireNonNull(queries.get(title), title);
+    }
+
+    /** Returns a query for the number of calls in the ten minutes, from a panel that shows calls a minute. */
+    String countCalls(String title) {
+        return "round(10 * sum(" + query(title) + "))";
     }
 }
