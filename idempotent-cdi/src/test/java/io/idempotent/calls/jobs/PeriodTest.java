@@ -260,6 +260,13 @@ class PeriodTest {
         }
 
         @Test
+        void jobWithAFixedPeriod_isListedWithThatPeriodInWords() {
+            assertThat(application.bean(Monitoring.class).operations())
+                    .extracting(Monitoring.Deployed::key)
+                    .contains("once per 1 hour", "#{job}, once per 14 days");
+        }
+
+        @Test
         void timerThatFiresEarly_keepsItsRun_andThoseOfOtherNodesSkip() throws Exception {
             for (int period = 1; period <= 3; period++) {
                 fire(jobs);

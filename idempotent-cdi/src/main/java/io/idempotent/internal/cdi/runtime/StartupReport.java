@@ -31,6 +31,7 @@ import io.idempotent.internal.store.sql.schema.DatabaseLocation;
 import io.idempotent.internal.store.tiered.CircuitBreaker;
 import io.idempotent.internal.support.platform.PersistenceUnits;
 import io.idempotent.internal.support.settings.DatasourceName;
+import io.idempotent.internal.support.settings.Durations;
 import io.idempotent.internal.support.settings.Findings;
 import io.idempotent.internal.support.settings.ServerLookup;
 import io.idempotent.internal.support.settings.Settings;
@@ -221,6 +222,6 @@ final class StartupReport {
     }
 
     private static String length(Period period) {
-        return period.fixed().map(fixed -> fixed.length().toString()).orElse("tick");
+        return period.fixed().map(fixed -> Durations.spellOut(fixed.length())).orElse("tick");
     }
 }

@@ -5,6 +5,7 @@ package io.idempotent.internal.support.settings;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,13 +20,21 @@ public final class Durations {
     private static final Pattern SHORT = Pattern.compile("(\\d{1,12})([a-z]+)");
 
     private static final List<Unit> UNITS = List.of(
-            new Unit("d", ChronoUnit.DAYS),
-            new Unit("h", ChronoUnit.HOURS),
-            new Unit("m", ChronoUnit.MINUTES),
-            new Unit("s", ChronoUnit.SECONDS),
-            new Unit("ms", ChronoUnit.MILLIS));
+            new Unit("d", "day", ChronoUnit.DAYS),
+            new Unit("h", "hour", ChronoUnit.HOURS),
+            new Unit("m", "minute", ChronoUnit.MINUTES),
+            new Unit("s", "second", ChronoUnit.SECONDS),
+            new Unit("ms", "millisecond", ChronoUnit.MILLIS));
 
-    private record Unit(String symbol, ChronoUnit length) {}
+    private record Unit(String symbol, String word, ChronoUnit length) {
+        long count(Duration duration) {
+            return duration.dividedBy(length.getDuration());
+        }
+
+        String spellOut(Duration duration) {
+            return count(duration) + " " + word + (count(duration) == 1 ? "" : "s");
+        }
+    }
 
     private Durations() {}
 
@@ -51,16 +60,24 @@ public final class Durations {
         if (duration.isZero()) {
             return "0s";
         }
+        return findWholeUnit(duration)
+                .map(unit -> unit.count(duration) + unit.symbol())
+                .orElseGet(duration::toString);
+    }
+
+    /** Formats a duration like {@link #format}, but with a word for its unit, for example as "1 hour" or "90 minutes". */
+    public static String spellOut(Duration duration) {
+        return findWholeUnit(duration).map(unit -> unit.spellOut(duration)).orElseGet(duration::toString);
+    }
+
+    /** Returns the largest unit in which a duration is a whole number. */
+    private static Optional<Unit> findWholeUnit(Duration duration) {
         // A duration that was given in ISO-8601 can have more milliseconds than fit into a long.
         boolean isCountable = !duration.isNegative() && duration.toSeconds() < Long.MAX_VALUE / 1000;
-        if (isCountable) {
-            for (Unit unit : UNITS) {
-                if (duration.truncatedTo(unit.length()).equals(duration)) {
-                    return duration.dividedBy(unit.length().getDuration()) + unit.symbol();
-                }
-            }
-        }
-        return duration.toString();
+        return UNITS.stream()
+                .filter(unit ->
+                        isCountable && duration.truncatedTo(unit.length()).equals(duration))
+                .findFirst();
     }
 
     /** Describes the allowed range and syntax of a duration setting, for an error message. */

@@ -35,6 +35,12 @@ class DurationsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"PT1H, 1 hour", "PT1H30M, 90 minutes", "PT24H, 1 day", "P14D, 14 days", "PT1S, 1 second"})
+    void spellOut_usesTheLargestWholeUnit(Duration duration, String words) {
+        assertThat(Durations.spellOut(duration)).isEqualTo(words);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"30", "0", "s", "6M", "1w", "-5s", "1.5h", "1h30m", "30 s", "99999999999999999999d"})
     void anythingElse_isRejected(String text) {
         assertThatThrownBy(() -> Durations.parse(text)).isInstanceOf(DateTimeParseException.class);

@@ -8,6 +8,7 @@ const MINUTES = 60;
 const PLOT_HEIGHT = 36;
 const COLUMN = 4;
 const COUNTS = ["ran", "replayed", "rejected", "failed"];
+const UNIT_SECONDS = { day: 86400, hour: 3600, minute: 60 };
 
 // Without a name and password that the URL may hold: a browser sends no request to such a URL.
 const records = location.origin + new URL("../records", import.meta.url).pathname;
@@ -84,7 +85,12 @@ function length(millis) {
 }
 
 /** A schedule's period is measured from a run, which begins a little after its tick. So the period is rounded up. */
-const period = (millis) => length(millis + (millis < 120000 ? 900 : 5000)).replace(" 0 min", "");
+function period(millis) {
+  const seconds = millis < 120000 ? Math.floor((millis + 900) / 1000) : 60 * Math.floor((millis + 5000) / 60000);
+  const [unit, size] = Object.entries(UNIT_SECONDS).find(([, each]) => seconds >= each && seconds % each === 0) ?? ["second", 1];
+  const count = seconds / size;
+  return count < 120 ? count + " " + unit + (count === 1 ? "" : "s") : length(seconds * 1000);
+}
 
 const serverNow = () => Date.now() + serverAhead;
 const ago = (time) => length(serverNow() - Date.parse(time));
@@ -132,11 +138,14 @@ function showKeys(node, record) {
   }
 }
 
-function facts(record) {
+/** A running call has been in its state since it began, so it has only one of the two times. */
+function facts(record, showsStart) {
+  const isRunning = record.state === "running";
+  const began = isRunning ? record.since : record.began;
   const expired = record.leaseUntil && Date.parse(record.leaseUntil) < serverNow();
   return [
-    (record.state === "in-doubt" ? "in doubt since " : "since ") + exactly(record.since),
-    record.began && "began " + exactly(record.began),
+    !isRunning && (record.state === "in-doubt" ? "in doubt since " : "since ") + exactly(record.since),
+    showsStart && began && "began " + exactly(began),
     record.expiresAt && "expires " + exactly(record.expiresAt),
     hasThrown(record) && "threw " + record.failure,
     record.tenant && "tenant " + record.tenant,
@@ -198,7 +207,7 @@ function showRecord(row, record, isFound) {
   row.record = record;
   const [name, more, keys] = row.cells[0].children;
   write(name, isFound ? record.operation + ": " + state(record) : record.operation);
-  write(more.lastChild, facts(record));
+  write(more.lastChild, (record.state === "running" ? "· " : "") + facts(record, true));
   showKeys(keys, record);
   const button = row.cells[1].firstChild;
   write(button, STEPS[record.state]);
@@ -437,7 +446,7 @@ function open(record) {
   decided = record;
   dialog.className = record.state;
   write(byId("decision-heading"), record.operation + ", " + state(record) + " for " + ago(record.since));
-  write(byId("decision-facts"), facts(record));
+  write(byId("decision-facts"), facts(record, false));
   showBeginning(record);
   showKeys(byId("decision-keys"), record);
   write(byId("computed"), "");

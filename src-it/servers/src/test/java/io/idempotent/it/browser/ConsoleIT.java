@@ -230,6 +230,7 @@ class ConsoleIT extends WithBrowser {
                   const jobs = [
                     { operation: "a", state: "overdue", failed: true, periodMillis: 9970, record: { id: "a", state: "free" } },
                     { operation: "b", state: "overdue", failed: false, periodMillis: 299970, record: { id: "b", state: "free" } },
+                    { operation: "c", state: "done", failed: false, periodMillis: 3600000 },
                   ];
                   const send = window.fetch;
                   window.fetch = async (url, init) => (url.includes("/jobs") ? Response.json({ jobs }) : send(url, init));
@@ -237,7 +238,26 @@ class ConsoleIT extends WithBrowser {
                 })()""");
 
         browser.await("document.querySelector('#jobs tr[data-key=b]')");
-        assertThat(readText("#jobs")).contains("1 failed, 1 overdue", "failed · period 10 s", "overdue · period 5 min");
+        assertThat(readText("#jobs")).contains("1 failed, 1 overdue", "failed · period 10 seconds", "overdue · period 5 minutes", "period 1 hour");
+    }
+
+    /** The search reports both when a call began and since when it is in its state, which is the same for a running call. */
+    @Test
+    void runningCall_givesItsStartOnce() {
+        browser.value("""
+                (() => {
+                  const began = "2020-06-15T12:00:05Z";
+                  const record = { id: "a", operation: "slow", state: "running", since: began, began };
+                  const send = window.fetch;
+                  window.fetch = async (url, init) =>
+                    /search-by-part|details/.test(url) ? Response.json({ records: [record], gaps: [], began }) : send(url, init);
+                })()""");
+
+        assertThat(searchByPart("A-1")).contains("slow: running").containsOnlyOnce("2020");
+
+        browser.value("document.querySelector('#calls tbody button').click()");
+        browser.await("document.querySelector('#decision-time').innerText.includes('began on')");
+        assertThat(readText("#decision")).containsOnlyOnce("2020");
     }
 
     @Test
