@@ -25,6 +25,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
@@ -33,9 +34,12 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
  * Each wrong program of a module's {@link Catalog} gets its message. Changed as the message says, it deploys without any message, two
  * different events both run, and a retry has no second effect.
  * Ordinary programs share two deployments: one for the wrong ones, and one for the fixed ones.
+ *
+ * <p>To run only the programs of one message, give its number, as in {@code -Dremedies.message=105}.
  */
 public abstract class RemediesContract {
     private static final String PREFIX = "IDEMPOTENT-";
+    private static final String SELECTION = "remedies.message";
     private static final List<String> IDS = List.of("a", "a", "b");
 
     /** A running application. */
@@ -59,8 +63,7 @@ public abstract class RemediesContract {
     @TestFactory
     @Tag("slow")
     Stream<DynamicNode> everyRemedy_works(@TempDir Path folder) throws Exception {
-        List<Message> messages =
-                Catalog.of(Path.of(System.getProperty("basedir", "."))).messages();
+        List<Message> messages = selectMessages();
         List<Program> wrong = programs(messages.stream().map(Message::wrong));
         List<Program> fixed = programs(messages.stream()
                 .flatMap(message -> message.remedies().stream())
@@ -76,6 +79,20 @@ public abstract class RemediesContract {
         return messages.stream()
                 .filter(message -> message.wrong() instanceof Program)
                 .map(message -> dynamicContainer(message.number() + " " + message.words(), tests(message, observed)));
+    }
+
+    private static List<Message> selectMessages() throws IOException {
+        List<Message> all =
+                Catalog.of(Path.of(System.getProperty("basedir", "."))).messages();
+        String number = System.getProperty(SELECTION);
+        if (number == null) {
+            return all;
+        }
+        List<Message> selected = all.stream()
+                .filter(message -> message.number().equals(number) && message.wrong() instanceof Program)
+                .toList();
+        assertFalse(selected.isEmpty(), "This module's remedies.txt has no program for the message " + number);
+        return selected;
     }
 
     private static List<Program> programs(Stream<Catalog.Proof> proofs) {
@@ -133,17 +150,19 @@ public abstract class RemediesContract {
 
         /** A failed deployment reports no warnings, and none of the errors that are found later. Those programs run alone. */
         Map<Program, Observed> observeWrong(List<Program> programs) throws Exception {
-            Map<Program, Observed> observed = observe(ordinary(programs));
+            Map<Program, Observed> observed = observeOrdinary(programs);
             observed.values().removeIf(one -> one.messages().isEmpty());
             return withOthers(observed, programs);
         }
 
         Map<Program, Observed> observeFixed(List<Program> programs) throws Exception {
-            return withOthers(observe(ordinary(programs)), programs);
+            return withOthers(observeOrdinary(programs), programs);
         }
 
-        private static List<Program> ordinary(List<Program> programs) {
-            return programs.stream().filter(Program::isOrdinary).toList();
+        private Map<Program, Observed> observeOrdinary(List<Program> programs) throws Exception {
+            List<Program> ordinary =
+                    programs.stream().filter(Program::isOrdinary).toList();
+            return ordinary.isEmpty() ? new HashMap<>() : observe(ordinary);
         }
 
         private Map<Program, Observed> withOthers(Map<Program, Observed> observed, List<Program> all) throws Exception {
