@@ -10,7 +10,8 @@
  * logs, and operators inspect and resolve the stored records through {@link io.idempotent.IdempotencyRecords}.
  *
  * <p>This package depends only on the Java platform and on the few Jakarta annotations that its types carry. It uses no
- * other package of this library.
+ * other package of this library, except that the bean {@link io.idempotent.IdempotentForm} asks the library's runtime for
+ * its setting.
  */
 @NullMarked
 package io.idempotent;

@@ -165,7 +165,7 @@ class RedisFailuresTest {
         redis.command("CLIENT", "PAUSE", "" + length.toMillis(), "ALL");
     }
 
-    /** On a busy machine Redis is slow as well, and such a call has nothing else. */
+    /** A volatile call has no other store, so it waits for a slow Redis. */
     @Test
     void slow_isWaitedFor_whereThereIsNoDatabase() throws Exception {
         redis.start();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-/** Redis in front of the database, and what becomes of Redis must not matter to the ledger. */
+/** With Redis in front of the database, no failure of Redis may change the ledger. */
 @Tag("slow")
 class TieredFaultsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

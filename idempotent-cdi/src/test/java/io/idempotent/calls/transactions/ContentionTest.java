@@ -135,7 +135,10 @@ class ContentionTest {
         }
     }
 
-    /** In Redis' shadow the insert comes first, and meets the lock; alone, a read comes first, and does not. */
+    /**
+     * With Redis, a duplicate inserts first, and so meets the row's lock. Without Redis, it reads first, and meets no
+     * lock.
+     */
     private void keepTheCommitPoint(Map<String, String> settings) throws Exception {
         String order = anyOrder();
         try (Application application = start(20, settings)) {
