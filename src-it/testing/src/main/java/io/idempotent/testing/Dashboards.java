@@ -81,7 +81,8 @@ public final class Dashboards {
             assertTrue(
                     scraped.lines()
                             .filter(line -> line.matches(metric + "[{ ].*"))
-                            .anyMatch(sample -> metric.equals(PER_NODE) || names(sample).toList().containsAll(labels)),
+                            .anyMatch(sample -> metric.equals(PER_NODE)
+                                    || names(sample).toList().containsAll(labels)),
                     () -> "No " + metric + labels + " in " + scraped);
         }
     }

@@ -238,7 +238,12 @@ class ConsoleIT extends WithBrowser {
                 })()""");
 
         browser.await("document.querySelector('#jobs tr[data-key=b]')");
-        assertThat(readText("#jobs")).contains("1 failed, 1 overdue", "failed · period 10 seconds", "overdue · period 5 minutes", "period 1 hour");
+        assertThat(readText("#jobs"))
+                .contains(
+                        "1 failed, 1 overdue",
+                        "failed · period 10 seconds",
+                        "overdue · period 5 minutes",
+                        "period 1 hour");
     }
 
     /** The search reports both when a call began and since when it is in its state, which is the same for a running call. */

@@ -80,7 +80,8 @@ class AlertsIT {
     /** Each series begins with these calls and does not rise again, so {@code rate} and {@code increase} would be 0. */
     private void playFirstOutcomes(Prometheus prometheus) {
         assertThat(Stream.of("", "", "", "", "?amount=5")
-                        .map(query -> nodes.get(0).call("till/pay/first" + query).statusCode()))
+                        .map(query ->
+                                nodes.get(0).call("till/pay/first" + query).statusCode()))
                 .containsExactly(200, 200, 200, 200, 422);
 
         prometheus.awaitValues(payments.countCalls("Calls a minute"), (double) FIRST_CALLS);
@@ -106,7 +107,8 @@ class AlertsIT {
         assertThat(prometheus.labels("last_over_time(" + FIRING + "[50s])", "alertname"))
                 .isEmpty();
         prometheus.awaitValues(
-                "sum(idempotent_call_duration_seconds_count{idempotent_operation='till-pay'})", FIRST_CALLS + 2.0 * orders);
+                "sum(idempotent_call_duration_seconds_count{idempotent_operation='till-pay'})",
+                FIRST_CALLS + 2.0 * orders);
     }
 
     private void assertPanelsHaveData(Prometheus prometheus) {
@@ -126,9 +128,11 @@ class AlertsIT {
         prometheus.awaitOnly("CallsInDoubt", "MetricsMissing");
         prometheus.awaitValues(panels.query("In doubt"), 1.0);
         assertThat(nodes.get(0).call("till/charge/2").statusCode()).isEqualTo(500);
-        assertThat(Eventually.becomesTrue(LIMIT, () -> prometheus
-                        .labels(panels.query("Trouble a minute") + " > 0", "idempotent_outcome")
-                        .contains("in_doubt")))
+        assertThat(Eventually.becomesTrue(
+                        LIMIT,
+                        () -> prometheus
+                                .labels(panels.query("Trouble a minute") + " > 0", "idempotent_outcome")
+                                .contains("in_doubt")))
                 .as("a call in doubt counts as trouble")
                 .isTrue();
         nodes.get(0).call("till/settle");
