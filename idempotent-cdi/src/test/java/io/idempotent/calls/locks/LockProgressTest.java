@@ -138,14 +138,12 @@ class LockProgressTest {
         List<Optional<Integer>> results = runTogether(race, article, mayLockBeStale(race), () -> {},
                 stock -> stock.await(article, () -> {
                     assertThat(inside.incrementAndGet()).as("callers inside").isOne();
-                    try {
-                        int total = stock.readTotal(article) + 1;
-                        LockSupport.parkNanos(WORK.toNanos());
-                        stock.setTotal(article, total);
-                        return total;
-                    } finally {
-                        inside.decrementAndGet();
-                    }
+                    int total = stock.readTotal(article) + 1;
+LockSupport.parkNanos(WORK.toNanos());
+// A conflict in the update can make the database roll back, and so release the lock at once.
+inside.decrementAndGet();
+stock.setTotal(article, total);
+return total;
                 }));
 
         List<Integer> totals = results.stream().flatMap(Optional::stream).toList();

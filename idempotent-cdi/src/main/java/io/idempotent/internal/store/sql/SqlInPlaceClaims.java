@@ -38,11 +38,12 @@ final class SqlInPlaceClaims implements InPlaceClaims {
      * The retired row of a lock. A claim uses its id only while the row should exist, because the search for a missing id
      * can lock the end of the table, and so block all new keys.
      *
-     * @param expiresAt the {@link System#nanoTime} from which the purge may remove the row
+     * @param expiresAt the {@link System#nanoTime} from which the row may be missing
+     * @param expiresAfterCommit the same once the row's owner has committed its claim
      */
-    private record KnownRow(OldRow row, long expiresAt, boolean isCommitted) {
+    private record KnownRow(OldRow row, long expiresAt, long expiresAfterCommit) {
         boolean exists() {
-            return isCommitted && System.nanoTime() - expiresAt < 0;
+            return System.nanoTime() - expiresAt < 0;
         }
     }
 
@@ -111,7 +112,7 @@ final class SqlInPlaceClaims implements InPlaceClaims {
         });
     }
 
-    /** Remembers the row that a lock has just claimed. It counts only after the commit, which may never come. */
+    /** Remembers the row that a lock has just claimed. A row that was unknown counts only after the commit. */
     private void remember(Session session, Reservation reservation) {
         ClaimedRow claimed =
                 session.resource(reservation.owner(), ClaimedRow.class).orElseThrow();
@@ -120,7 +121,12 @@ final class SqlInPlaceClaims implements InPlaceClaims {
         }
         Duration retention = Collections.min(List.of(reservation.retention(), SqlStatement.RELEASED_RETENTION));
         OldRow row = new OldRow(claimed.id(), reservation.owner());
-        knownRows.put(reservation.digest(), new KnownRow(row, System.nanoTime() + retention.toNanos(), false));
+        long expiresAt = System.nanoTime() + retention.toNanos();
+        knownRows.compute(
+                reservation.digest(),
+                (digest, known) -> known != null && known.exists() && known.row().id() == row.id()
+                        ? new KnownRow(row, known.expiresAt(), expiresAt)
+                        : new KnownRow(row, System.nanoTime(), expiresAt));
     }
 
     /** Notes that the transaction of an attempt has committed. */
@@ -128,7 +134,7 @@ final class SqlInPlaceClaims implements InPlaceClaims {
         knownRows.computeIfPresent(
                 hold.digest(),
                 (digest, known) -> known.row().owner().equals(hold.owner())
-                        ? new KnownRow(known.row(), known.expiresAt(), true)
+                        ? new KnownRow(known.row(), known.expiresAfterCommit(), known.expiresAfterCommit())
                         : known);
     }
 }

@@ -39,16 +39,22 @@ final class InnoDbTakeover {
     private static final Sql LOCK = Sql.of(Locks.NONE, BY_ID + " FOR UPDATE NOWAIT");
 
     /** Leaves the attempt number alone, because a claim has no fencing token. */
-    private static final Sql UPDATE = Sql.of(Locks.SEVERAL, """
+    private static final String UPDATE = """
             UPDATE {reservation}
             SET owner = :new_owner, fingerprint = :fingerprint, operation = :operation, key_text = :key, recovery = :recovery,
                 <<2:fingerprint_by_name = :second_fingerprint, of_method = :of_method,>>
                 state = :state, result = :result, reserved_at = {now}, lease_until = {now}, handled_at = {now},
                 expires_at = {now} + :retention, failure_note = NULL,
                 doubt_at = NULL, doubt_reason = NULL, asked = 0, ask_at = NULL, verdict_note = NULL
-            WHERE id = :id AND owner = :owner AND attempt = :attempt AND {absent}""");
+            WHERE id = :id AND owner = :owner AND attempt = :attempt""";
 
-    static final List<Sql> STATEMENTS = List.of(READ, LOCK, UPDATE);
+    /** Does not mention the lease table, in which MySQL would lock a gap even for a row that needs no lease. */
+    private static final Sql UPDATE_ENDED =
+            Sql.of(Locks.SEVERAL, UPDATE + " AND (state IN ('R', 'C') OR (state = 'S' AND expires_at <= {now}))");
+
+    private static final Sql UPDATE_ABANDONED = Sql.of(Locks.SEVERAL, UPDATE + " AND {absent}");
+
+    static final List<Sql> STATEMENTS = List.of(READ, LOCK, UPDATE_ENDED, UPDATE_ABANDONED);
 
     private final Dialect dialect;
     private final Session session;
@@ -145,8 +151,8 @@ final class InnoDbTakeover {
             session.update(InnoDbDialect.ADD_EXPIRED_LEASE, locked.asRead());
         }
         long sentAt = System.nanoTime();
-        boolean isTaken =
-                Row.change(session, UPDATE, ClaimedRow.parameters(claim).and(locked.asRead()), hasLease);
+        Parameters values = ClaimedRow.parameters(claim).and(locked.asRead());
+        boolean isTaken = Row.change(session, hasLease ? UPDATE_ABANDONED : UPDATE_ENDED, values, hasLease);
         if (isTaken) {
             ClaimedRow.remember(session, claim, locked.fence(), sentAt);
         }

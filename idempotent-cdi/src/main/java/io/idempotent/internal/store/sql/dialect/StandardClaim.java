@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.dialect;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
@@ -105,7 +106,9 @@ class StandardClaim {
             boolean isReleased = row.isPresent()
                     && claim.released().equals(Optional.of(row.get().owner()));
             if (row.isPresent() && !row.get().canBeTakenOver() && !isReleased) {
-                return row.get().replyTo(claim.reservation());
+                return isLockOutOfSight(row.get())
+                        ? StaleSnapshotException.ofInvisibleRow()
+                        : row.get().replyTo(claim.reservation());
             }
             if (row.isEmpty() && insert == Insert.DUPLICATE) {
                 return claim.recurs() ? claim.foundLocked(session) : StaleSnapshotException.ofInvisibleRow();
@@ -140,6 +143,18 @@ class StandardClaim {
             }
         }
         return new Acquisition.InProgress(Duration.ZERO);
+    }
+
+    /**
+     * Returns whether a released lock will look held for the rest of this transaction, whose snapshot shows a running
+     * call. Only a dialect that claims in place can change a row that is newer than the snapshot.
+     */
+    private boolean isLockOutOfSight(Row inSnapshot) throws SQLException {
+        return claim.isLock()
+                && claim.released().isPresent()
+                && inSnapshot.state() == State.IN_PROGRESS
+                && dialect.rowClaims().isEmpty()
+                && session.connection().getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED;
     }
 
     private void reportIfLeaseExpired(Row locked) {
