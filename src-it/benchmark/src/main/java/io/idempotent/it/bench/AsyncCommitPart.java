@@ -37,6 +37,6 @@ final class AsyncCommitPart implements Part {
                 }
             }
         }
-        gains.publish(setting.report(), "PostgreSQL's asynchronous commit, compared with synchronous");
+        gains.publish(setting.report(), Page.INTERNALS, "PostgreSQL's asynchronous commit, compared with synchronous");
     }
 }

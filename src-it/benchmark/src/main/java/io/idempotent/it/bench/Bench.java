@@ -31,6 +31,9 @@ public final class Bench {
         parts.put("inbox", new InboxPart());
         parts.put("redis", new RedisPart());
         parts.put("front", new FrontPart());
+        parts.put("locks", new LocksPart());
+        parts.put("uncontended-locks", new UncontendedLocksPart());
+        parts.put("search", new SearchPart());
         parts.put("cors", new CorsPart());
         parts.put("features", new FeaturesPart());
         parts.put("memory", new MemoryPart());

@@ -95,14 +95,23 @@ abstract sealed class DatabaseUnderTest implements AutoCloseable permits Postgre
         return pool(factory -> factory.jdbcUrl(url(port, database)));
     }
 
+    final AgroalDataSource poolOfSize(int connections, String database) throws SQLException {
+        return pool(connections, factory -> factory.jdbcUrl(url(port(), database)));
+    }
+
     static AgroalDataSource pool(UnaryOperator<AgroalConnectionFactoryConfigurationSupplier> factory)
             throws SQLException {
+        return pool(CONNECTIONS, factory);
+    }
+
+    private static AgroalDataSource pool(
+            int connections, UnaryOperator<AgroalConnectionFactoryConfigurationSupplier> factory) throws SQLException {
         NarayanaTransactionIntegration narayana = new NarayanaTransactionIntegration(
                 com.arjuna.ats.jta.TransactionManager.transactionManager(),
                 new TransactionSynchronizationRegistryImple());
         return AgroalDataSource.from(new AgroalDataSourceConfigurationSupplier()
-                .connectionPoolConfiguration(pool -> pool.initialSize(CONNECTIONS)
-                        .maxSize(CONNECTIONS)
+                .connectionPoolConfiguration(pool -> pool.initialSize(connections)
+                        .maxSize(connections)
                         .transactionIntegration(narayana)
                         .connectionFactoryConfiguration(factory)));
     }

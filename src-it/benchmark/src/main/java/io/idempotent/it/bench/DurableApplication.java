@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.UUID;
 import javax.sql.DataSource;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -16,7 +15,6 @@ import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.Extension;
 
 import io.agroal.api.AgroalDataSource;
-import org.jboss.weld.environment.se.Weld;
 
 /** An application in Weld without Redis. The library and its hand-written rivals share its pool and transaction manager. */
 final class DurableApplication implements AutoCloseable {
@@ -42,21 +40,15 @@ final class DurableApplication implements AutoCloseable {
         this.pool = pool;
         Map<String, String> settings = new HashMap<>(SETTINGS);
         settings.putAll(options);
-        settings.forEach(System::setProperty);
-        try {
-            container = new Weld(UUID.randomUUID().toString())
-                    .addBeanClasses(
-                            Ledger.class,
-                            TransactionalCaller.class,
-                            Inbox.class,
-                            IdempotentLedger.class,
-                            CompleteInbox.class,
-                            ComparingLedger.class)
-                    .addExtension(new DatabaseBeans(pool, sql, workload))
-                    .initialize();
-        } finally {
-            settings.keySet().forEach(System::clearProperty);
-        }
+        container = Containers.start(
+                settings,
+                new DatabaseBeans(pool, sql, workload),
+                Ledger.class,
+                TransactionalCaller.class,
+                Inbox.class,
+                IdempotentLedger.class,
+                CompleteInbox.class,
+                ComparingLedger.class);
     }
 
     /** Makes the pool, the statements and the workload injectable. */

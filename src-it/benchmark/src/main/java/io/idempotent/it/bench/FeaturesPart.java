@@ -120,6 +120,7 @@ final class FeaturesPart implements Part {
         });
         ratios.publish(
                 report,
+                Page.INTERNALS,
                 "Header keys, compared with a WAR without either feature, with " + Selection.callers() + " callers");
     }
 }

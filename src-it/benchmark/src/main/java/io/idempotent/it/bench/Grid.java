@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A table of the manual that is filled as values are measured. The values of one cell are joined by slashes. */
+/** A table that is filled as values are measured. The values of one cell are joined by slashes. */
 final class Grid {
     private final Set<String> columns = new LinkedHashSet<>();
     private final Map<String, Map<String, String>> rows = new LinkedHashMap<>();
@@ -25,19 +25,33 @@ final class Grid {
         add(row, column, String.format(Locale.ROOT, "%,d", count));
     }
 
-    private void add(String row, String column, String value) {
+    void add(String row, String column, String value) {
         columns.add(column);
         rows.computeIfAbsent(row, any -> new LinkedHashMap<>())
                 .merge(column, value, (before, next) -> before + " / " + next);
     }
 
+    /** Adds the table to the report, but to no page. */
+    void report(Report report, String title) {
+        report.table(title, head(), body());
+    }
+
     void publish(Report report, String title) {
+        publish(report, Page.MANUAL, title);
+    }
+
+    void publish(Report report, Page page, String title) {
         if (!rows.isEmpty()) {
-            report.publishedTable(
-                    title,
-                    Stream.concat(Stream.of(""), columns.stream()).toList(),
-                    rows.keySet().stream().map(this::cells).toList());
+            report.publishedTable(page, title, head(), body());
         }
+    }
+
+    private List<String> head() {
+        return Stream.concat(Stream.of(""), columns.stream()).toList();
+    }
+
+    private List<List<String>> body() {
+        return rows.keySet().stream().map(this::cells).toList();
     }
 
     private List<String> cells(String row) {

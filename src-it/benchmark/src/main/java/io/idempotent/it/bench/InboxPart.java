@@ -31,7 +31,9 @@ final class InboxPart implements Part {
             }
         }
         ratiosByRival.forEach((rival, ratios) -> ratios.publish(
-                setting.report(), "Compared with " + rival + ", with " + Selection.callers() + " callers"));
+                setting.report(),
+                rival.equals(InboxRows.TYPICAL) ? Page.MANUAL : Page.INTERNALS,
+                "Compared with " + rival + ", with " + Selection.callers() + " callers"));
         sizes.publish(setting.report(), "Bytes of a reserved call with a result");
     }
 

@@ -31,6 +31,9 @@ final class InboxRows implements AutoCloseable {
             "unguarded",
             "dbos");
 
+    /** The rival of a typical transaction, whose table is in the manual. */
+    static final String TYPICAL = "five reads and three writes alone";
+
     private static final String BATCH = "batch of " + Way.BATCH;
     private static final String BARE = "a bare inbox";
     private static final String COMPLETE = "a complete inbox";
@@ -90,7 +93,7 @@ final class InboxRows implements AutoCloseable {
     /** Compares both the library and the complete inbox with the transaction alone. */
     private List<Pair> orders() {
         TransactionalCaller caller = application.bean(TransactionalCaller.class);
-        Way alone = Way.first("five reads and three writes alone", key -> bare.withoutDeduplication());
+        Way alone = Way.first(TYPICAL, key -> bare.withoutDeduplication());
         return Stream.of(
                         Way.first("the library, reserved", key -> comparing.reservedWithResult(key, PAYLOAD)),
                         Way.first("a complete inbox, reserved", this::completePlaceholder),

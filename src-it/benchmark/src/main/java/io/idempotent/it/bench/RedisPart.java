@@ -24,7 +24,7 @@ final class RedisPart implements Part {
                                 () -> slice(redis, lettuce, load)));
             }
         }
-        ratios.publish(setting.report(), "Redis alone, compared with hand-written scripts on Lettuce");
+        ratios.publish(setting.report(), Page.INTERNALS, "Redis alone, compared with hand-written scripts on Lettuce");
     }
 
     private static double slice(RedisUnderTest redis, Contender contender, Load load) throws Exception {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +19,8 @@ final class Report {
     private static final String END = "<!-- end -->";
 
     private final StringBuilder tables = new StringBuilder();
-    private final StringBuilder publishedOfPart = new StringBuilder();
-    private final Map<String, String> publishedByPart = new LinkedHashMap<>();
+    private final Map<Page, String> publishedOfPart = new EnumMap<>(Page.class);
+    private final Map<String, Map<Page, String>> publishedByPart = new LinkedHashMap<>();
 
     void table(String title, List<String> head, List<List<String>> rows) {
         tables.append(markdown(title, head, rows));
@@ -27,16 +28,21 @@ final class Report {
 
     /** A table that the manual shows, too. */
     void publishedTable(String title, List<String> head, List<List<String>> rows) {
-        table(title, head, rows);
-        publishedOfPart.append(markdown(title, head, rows));
+        publishedTable(Page.MANUAL, title, head, rows);
     }
 
-    /** Ends a part. The manual gets its tables only if it is complete. */
+    /** A table that a page shows, too. */
+    void publishedTable(Page page, String title, List<String> head, List<List<String>> rows) {
+        table(title, head, rows);
+        publishedOfPart.merge(page, markdown(title, head, rows), String::concat);
+    }
+
+    /** Ends a part. The pages get its tables only if it is complete. */
     void endPart(String name, boolean isComplete) {
         if (isComplete) {
-            publishedByPart.put(name, publishedOfPart.toString());
+            publishedByPart.put(name, Map.copyOf(publishedOfPart));
         }
-        publishedOfPart.setLength(0);
+        publishedOfPart.clear();
     }
 
     void text(String paragraph) {
@@ -60,22 +66,24 @@ final class Report {
         Files.writeString(directory.resolve("report.md"), "# Benchmark\n\n" + about + "\n" + tables);
     }
 
-    /** Replaces the figures of each complete part in the manual, where they stand between two comments. */
+    /** Replaces the figures of each complete part in the pages, where they stand between two comments. */
     void publish(Path docs, String about) throws IOException {
-        Path page = docs.resolve("operations/performance.md");
-        String text = replace(Files.readString(page), "machine", "\n" + about + "\n");
-        for (Map.Entry<String, String> part : publishedByPart.entrySet()) {
-            text = replace(text, part.getKey(), part.getValue());
+        replace(docs.resolve(Page.MANUAL.path()), "machine", "\n" + about + "\n");
+        for (Map.Entry<String, Map<Page, String>> part : publishedByPart.entrySet()) {
+            for (Map.Entry<Page, String> figures : part.getValue().entrySet()) {
+                replace(docs.resolve(figures.getKey().path()), part.getKey(), figures.getValue());
+            }
         }
-        Files.writeString(page, text);
     }
 
-    private static String replace(String page, String name, String figures) {
+    private static void replace(Path file, String name, String figures) throws IOException {
+        String page = Files.readString(file);
         String comment = BEGIN.formatted(name);
         if (!page.contains(comment)) {
-            throw new IllegalStateException("performance.md lacks " + comment);
+            throw new IllegalStateException(file.getFileName() + " lacks " + comment);
         }
         int begin = page.indexOf(comment) + comment.length();
-        return page.substring(0, begin) + "\n" + figures + "\n" + page.substring(page.indexOf(END, begin));
+        Files.writeString(
+                file, page.substring(0, begin) + "\n" + figures + "\n" + page.substring(page.indexOf(END, begin)));
     }
 }

@@ -38,7 +38,7 @@ final class ScalePart implements Part {
                 duringPurge(setting, server, onFull);
             }
         }
-        results.publish(setting.report(), "With " + Series.number(records) + " records");
+        results.publish(setting.report(), Page.INTERNALS, "With " + Series.number(records) + " records");
     }
 
     private void compare(Setting setting, Meter empty, Meter full) throws Exception {
