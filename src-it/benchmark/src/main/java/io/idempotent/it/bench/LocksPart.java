@@ -35,7 +35,8 @@ final class LocksPart implements Part {
             UncontendedLocksPart.warmUp(locks, setting.length());
             LockRounds.measure(locks, WARM_UP, setting.length().inProportion(WARM_UP_ROUNDS));
             for (Contention column : COLUMNS) {
-                LockRounds rounds = LockRounds.measure(locks, column, setting.length().inProportion(ROUNDS));
+                LockRounds rounds =
+                        LockRounds.measure(locks, column, setting.length().inProportion(ROUNDS));
                 locks.forEach(lock -> add(lock.name(), column, rounds));
             }
             report(setting.report());

@@ -29,11 +29,15 @@ final class UncontendedLocksPart implements Part {
     }
 
     static void measure(List<LockUnderTest> locks, Setting setting) throws Exception {
-        LockRounds rounds = LockRounds.measure(locks, ONE_CALLER, setting.length().inProportion(ROUNDS));
+        LockRounds rounds =
+                LockRounds.measure(locks, ONE_CALLER, setting.length().inProportion(ROUNDS));
         Grid figures = new Grid();
         for (LockUnderTest lock : locks) {
             figures.add(lock.name(), "calls per second", rounds.rate(lock.name()));
-            figures.add(lock.name(), "compared with `RLock`", rounds.ratioToBaseline(lock.name()).text());
+            figures.add(
+                    lock.name(),
+                    "compared with `RLock`",
+                    rounds.ratioToBaseline(lock.name()).text());
             figures.add(lock.name(), "rejected calls", rounds.rejected(lock.name()));
         }
         figures.report(setting.report(), "An uncontended lock, with one caller");
