@@ -29,7 +29,7 @@ final class UnsupportedUses {
 
     private static String describe(Class<?> user, String feature) {
         return "@IdempotentTest cannot run " + feature + ", which " + user.getName() + " needs. Replace the bean with"
-                + " a stand-in, or test inside the server; see docs/start/testing.md#a-key-in-a-header.";
+                + " a stand-in, or test inside the server; see docs/start/testing.md#a-large-application.";
     }
 
     /** Returns the messages since the last call of this method. */
