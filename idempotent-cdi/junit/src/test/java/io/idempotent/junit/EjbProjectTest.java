@@ -24,6 +24,8 @@ class EjbProjectTest extends AbstractProjectTest {
 
             import io.idempotent.*;
             import io.idempotent.junit.*;
+            import jakarta.enterprise.context.Dependent;
+            import jakarta.enterprise.inject.Produces;
             import jakarta.annotation.*;
             import jakarta.ejb.*;
             import jakarta.enterprise.event.Event;
@@ -101,6 +103,102 @@ class EjbProjectTest extends AbstractProjectTest {
 
         assertFails("UsesTill", "AFTER_SUCCESS", "REQUIRES_NEW");
         assertPasses("OnEclipseLink");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            @Singleton | REQUIRES_NEW | assertNotEquals
+            @Singleton | REQUIRED     | assertEquals
+            @Stateless | REQUIRES_NEW | assertNotEquals
+            """)
+    void observerOfTheBeansOwnEvent_hasItsTransactionAttribute(String kind, String attribute, String assertion)
+            throws IOException {
+        compile("""
+                %s class Till {
+                    @Inject Event<java.util.List<Object>> sales;
+                    @Resource jakarta.transaction.TransactionSynchronizationRegistry registry;
+                    public java.util.List<Object> run() {
+                        var transactions = new java.util.ArrayList<Object>(java.util.List.of(registry.getTransactionKey())) {};
+                        sales.fire(transactions);
+                        return transactions;
+                    }
+                    @TransactionAttribute(TransactionAttributeType.%s)
+                    public void audit(@Observes java.util.List<Object> transactions) { transactions.add(registry.getTransactionKey()); }
+                }
+                class Selling extends WithEjbs {
+                    @Test void run(Till till) { var both = till.run(); Assertions.%s(both.get(0), both.get(1)); }
+                }
+                """.formatted(kind, attribute, assertion));
+
+        assertPasses("Selling");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            String       | @Resource(lookup = "currency") String it; | it.length();     | "EUR"
+            String       | @Resource void setIt(String it) {}        | ''               | "EUR"
+            TimerService | @Resource TimerService it;                | it.getTimers();  | (TimerService) java.lang.reflect.Proxy.newProxyInstance(Till.class.getClassLoader(), new Class<?>[] {TimerService.class}, (self, method, arguments) -> method.getName().equals("equals") ? false : null)
+            """)
+    void adviceOnAMissingResource_worksAsWritten(String type, String member, String body, String value)
+            throws IOException {
+        compile(CALLERS + """
+                @Stateless class Till { %s public void run() { %s } }
+                class Advised extends WithEjbs {
+                    @Dependent static class Resources { @Produces %s create() { return %s; } }
+                    @Test void run(Till till) { till.run(); }
+                }
+                """.formatted(member, body, type, value));
+
+        assertFails("UsesTill", "a static nested class with @Dependent", "a @Produces method", type);
+        assertPasses("Advised");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"@Stateless, true", "@jakarta.enterprise.context.ApplicationScoped, false"})
+    void environmentEntryWithoutAValue_keepsItsDefault_unlessTheTestProducesOne(String kind, boolean runsEjbs)
+            throws IOException {
+        write("src/main/webapp/WEB-INF/web.xml", """
+                <web-app><env-entry><env-entry-name>CURRENCY</env-entry-name></env-entry></web-app>
+                """);
+        compile("""
+                class Counter { @Resource int limit = 7; }
+                %s class Till extends Counter {
+                    @Resource(name = "CURRENCY") private String currency = "EUR";
+                    @Resource(name = "java:comp/env/open") Boolean isOpen = true;
+                    @Resource TimeUnit unit;
+                    public String describe() { return currency + limit + isOpen + unit; }
+                }
+                @IdempotentTest(settings = "idempotent-junit.ejbs=%s") abstract class WithTill { @Inject Till till; }
+                class Defaults extends WithTill {
+                    @Test void run() { Assertions.assertEquals("EUR7truenull", till.describe()); }
+                }
+                class Produced extends WithTill {
+                    @Dependent static class Entries { @Produces int limit = 9; @Produces String currency = "USD"; }
+                    @Test void run() { Assertions.assertEquals("USD9truenull", till.describe()); }
+                }
+                """.formatted(kind, runsEjbs));
+
+        assertPasses("Defaults");
+        assertPasses("Produced");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            target/classes/META-INF/ejb-jar.xml | CURRENCY               | @Resource(name = "CURRENCY") String it = "EUR";
+            src/main/webapp/WEB-INF/web.xml     | java:comp/env/CURRENCY | @Resource(name = "CURRENCY") String it = "EUR";
+            src/main/webapp/WEB-INF/web.xml     | shop.Till/it           | @Resource String it = "EUR";
+            src/main/webapp/WEB-INF/web.xml     | another                | @Resource(name = "java:app/currency") String it = "EUR";
+            """)
+    void environmentEntryWithAValueOnTheServer_doesNotRunWithItsDefault(String descriptor, String name, String member)
+            throws IOException {
+        write(descriptor, """
+                <descriptor><env-entry>
+                  <env-entry-name>%s</env-entry-name><env-entry-value>USD</env-entry-value>
+                </env-entry></descriptor>
+                """.formatted(name));
+        compile(CALLERS + "@Stateless class Till { %s public void run() {} }".formatted(member));
+
+        assertFails("UsesTill", "needs java.lang.String");
     }
 
     @Test

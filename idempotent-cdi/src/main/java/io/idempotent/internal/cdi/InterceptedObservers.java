@@ -62,10 +62,15 @@ public class InterceptedObservers implements Extension {
         if (method != null
                 && !observer.isAsync()
                 && Binding.find(method.getJavaMember(), observer.getBeanClass()).isPresent()) {
-            // Replace the observer with setObserverMethod. The alternative, configureObserverMethod, would wrap the
-            // observer's exceptions.
-            found.setObserverMethod(new Rerouted<>(observer, () -> clientProxy(beans)));
+            ensureInterception(found, beans);
         }
+    }
+
+    /** Lets the interceptors of a synchronous observer run for every event, even for one that its own bean fires. */
+    public <T> void ensureInterception(ProcessObserverMethod<T, ?> found, BeanManager beans) {
+        // Replace the observer with setObserverMethod. The alternative, configureObserverMethod, would wrap the
+        // observer's exceptions.
+        found.setObserverMethod(new Rerouted<>(found.getObserverMethod(), () -> clientProxy(beans)));
     }
 
     /** Delegates to an observer, but delivers each event through the client proxy of {@link IdempotencyRuntime}. */

@@ -52,7 +52,7 @@ final class EjbReferences implements InjectionServices {
                             + injection.getAnnotatedType().getJavaClass().getName(),
                     failure);
         }
-        injection.proceed();
+        EnvironmentEntries.proceed(injection);
     }
 
     private void inject(Field field, Object target) throws ReflectiveOperationException {

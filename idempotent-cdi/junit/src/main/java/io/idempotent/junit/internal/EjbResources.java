@@ -96,9 +96,8 @@ final class EjbResources {
         return findStandIn(type)
                 .orElseThrow(() -> beans.unsupported()
                         .reject("@IdempotentTest has no "
-                                + type.getSimpleName() + "." + method.getName()
-                                + "; add a bean or a @Produces method of the type "
-                                + type.getName() + " to the test"));
+                                + type.getSimpleName() + "." + method.getName() + "; "
+                                + ServerResources.adviseStandIn(type)));
     }
 
     /** The application may itself produce the resources of this class as beans. */

@@ -3,6 +3,7 @@
 package io.idempotent.junit.internal;
 
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Map;
@@ -82,6 +83,9 @@ final class ServerResources implements ResourceInjectionServices, JpaInjectionSe
                         .isEmpty()) {
             return beans.getInjectableReference(point, beans.createCreationalContext(null));
         }
+        if (!isProducer && point.getMember() instanceof Field field && EnvironmentEntries.isEntryWithoutValue(field)) {
+            return EnvironmentEntries.readInitialValue(field);
+        }
         return placeholders.apply(point);
     }
 
@@ -89,8 +93,13 @@ final class ServerResources implements ResourceInjectionServices, JpaInjectionSe
         return point.getMember().getDeclaringClass().getName() + "."
                 + point.getMember().getName()
                 + " needs " + rawType(point).getName()
-                + ". @IdempotentTest does not have that resource of a server; add a bean or a @Produces method of"
-                + " that type to the test";
+                + ". @IdempotentTest does not have that resource of a server; " + adviseStandIn(rawType(point));
+    }
+
+    /** The test class is no bean, so Weld would ignore a producer that it declares itself. */
+    static String adviseStandIn(Class<?> type) {
+        return "give the test a static nested class with @Dependent, and declare a @Produces method of the type "
+                + type.getName() + " in that class";
     }
 
     static Class<?> rawType(InjectionPoint point) {

@@ -21,10 +21,13 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessBeanAttributes;
+import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessProducer;
 import jakarta.enterprise.util.AnnotationLiteral;
 import jakarta.interceptor.ExcludeClassInterceptors;
 import jakarta.interceptor.Interceptors;
+
+import io.idempotent.internal.cdi.InterceptedObservers;
 
 /** Turns session beans into CDI beans whose first interceptor is {@link EjbInterceptor}. */
 class SessionBeanExtension implements Extension {
@@ -102,6 +105,14 @@ class SessionBeanExtension implements Extension {
     <T> void produceReference(@Observes ProcessProducer<?, T> found) {
         if (found.getAnnotatedMember().getJavaMember() instanceof Field field && field.isAnnotationPresent(EJB.class)) {
             found.configureProducer().produceWith(any -> (T) references.resolve(field, field.getType()));
+        }
+    }
+
+    /** Weld would take an event that a bean fires to itself for a self-invocation, and skip the observer's attribute. */
+    <T> void interceptObserver(@Observes ProcessObserverMethod<T, ?> found, BeanManager container) {
+        var observer = found.getObserverMethod();
+        if (!observer.isAsync() && beans.find(observer.getBeanClass()).isPresent()) {
+            container.getExtension(InterceptedObservers.class).ensureInterception(found, container);
         }
     }
 

@@ -42,7 +42,7 @@ final class TestServer {
         cleanups.push(units::close);
 
         ServerResources resources =
-                runsEjbs ? addSessionBeans(weld, beans, units, options) : ServerResources.withoutEjbs(units, beans);
+                runsEjbs ? addSessionBeans(weld, beans, units, options) : addPlainResources(weld, beans, units);
         weld.enableDiscovery()
                 .disableIsolation()
                 .skipShutdownHook()
@@ -61,6 +61,11 @@ final class TestServer {
             weld.addContainerLifecycleObserver(ContainerLifecycleObserver.beforeBeanDiscovery(
                     types -> types.addAnnotatedType(RedisInMemory.class, "redis")));
         }
+    }
+
+    private static ServerResources addPlainResources(Weld weld, BeanSelection selection, JpaUnits units) {
+        weld.addServices(new EnvironmentEntries());
+        return ServerResources.withoutEjbs(units, selection);
     }
 
     private ServerResources addSessionBeans(Weld weld, BeanSelection selection, JpaUnits units, KitOptions options) {

@@ -15,8 +15,10 @@ import jakarta.ejb.TimerConfig;
 import jakarta.ejb.TimerService;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
+import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
+import jakarta.inject.Inject;
 
 import io.idempotent.Idempotent;
 
@@ -30,8 +32,15 @@ public class Office {
     @EJB
     Books books;
 
+    @Inject
+    Event<Placed> events;
+
     @Resource
     TimerService timers;
+
+    /** No descriptor gives this environment entry a value, so it keeps its default. */
+    @Resource(name = "office/open")
+    boolean isOpen = true;
 
     private boolean hasCatalog;
 
@@ -48,8 +57,20 @@ public class Office {
 
     @Idempotent(name = "office", key = "#{order}")
     public void place(String order) {
-        if (hasCatalog) {
+        if (hasCatalog && isOpen) {
             books.book(order);
+        }
+    }
+
+    @Idempotent(name = "office-with-event", key = "#{order}")
+    public void placeWithOwnEvent(String order, TransactionPhase phase) {
+        events.fire(new Placed(order, phase));
+    }
+
+    @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+    public void bookAtOnce(@Observes Placed event) {
+        if (event.phase() == TransactionPhase.IN_PROGRESS) {
+            books.book(event.order());
         }
     }
 

@@ -108,6 +108,8 @@ public class Programs {
 
     private void addKindsOfBeans(Map<String, Step> all) {
         all.put("safe-singleton", office::place);
+        all.put("safe-own-event", order -> office.placeWithOwnEvent(order, TransactionPhase.AFTER_SUCCESS));
+        all.put("unsafe-own-event", order -> office.placeWithOwnEvent(order, TransactionPhase.IN_PROGRESS));
         all.put("unsafe-interceptor", desk::placeAudited);
         all.put("unsafe-excluded-interceptors", place(audited::write));
         all.put("unsafe-bean-managed", place(manual::write));
