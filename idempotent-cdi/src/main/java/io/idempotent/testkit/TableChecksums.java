@@ -135,6 +135,7 @@ final class TableChecksums {
 
     private List<Table> listTables(Connection connection) throws SQLException {
         String database = identify(connection);
+        Set<String> systemSchemas = SystemSchemas.list(connection);
         List<Table> tables = new ArrayList<>();
         try (ResultSet found =
                 connection.getMetaData().getTables(connection.getCatalog(), null, "%", new String[] {"TABLE"})) {
@@ -142,8 +143,9 @@ final class TableChecksums {
                 Table table = new Table(database, found.getString("TABLE_SCHEM"), found.getString("TABLE_NAME"));
                 // The drivers of MariaDB and MySQL report a schema as a catalog.
                 String schema = table.schema() != null ? table.schema() : found.getString("TABLE_CAT");
-                if (Stream.of(table.name(), schema + "." + table.name(), schema + ".*")
-                        .noneMatch(ignored::contains)) {
+                boolean isIgnored = Stream.of(table.name(), schema + "." + table.name(), schema + ".*")
+                        .anyMatch(ignored::contains);
+                if (!isIgnored && (schema == null || !systemSchemas.contains(schema))) {
                     tables.add(table);
                 }
             }

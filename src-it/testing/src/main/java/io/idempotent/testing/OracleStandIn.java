@@ -59,6 +59,8 @@ public final class OracleStandIn extends org.h2.Driver {
                         "CREATE VIEW SYS.ALL_TABLES AS SELECT table_schema AS owner, table_name FROM INFORMATION_SCHEMA.TABLES",
                         "CREATE VIEW SYS.ALL_SYNONYMS AS SELECT synonym_schema AS owner, synonym_name, synonym_for_schema AS table_owner,"
                                 + " synonym_for AS table_name FROM INFORMATION_SCHEMA.SYNONYMS",
+                        "CREATE VIEW SYS.ALL_USERS AS SELECT schema_name AS username, CASE WHEN schema_name IN ('SYS', 'SYSTEM')"
+                                + " THEN 'Y' ELSE 'N' END AS oracle_maintained FROM INFORMATION_SCHEMA.SCHEMATA",
                         "CREATE SCHEMA DBMS_LOB",
                         "CREATE ALIAS DBMS_LOB.SUBSTR FOR '" + self + ".substr'",
                         "CREATE TABLE NLS_DATABASE_PARAMETERS (parameter VARCHAR(99), \"VALUE\" VARCHAR(99))",
