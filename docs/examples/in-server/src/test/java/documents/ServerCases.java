@@ -35,7 +35,13 @@ abstract class ServerCases {
         server = new Server();
         start(
                 server,
-                Map.of("production", Project.safe().productionWar(), "safe", Project.safe().warWithKit(), "unsafe", Project.unsafe().warWithKit()));
+                Map.of(
+                        "production",
+                        Project.safe().productionWar(),
+                        "safe",
+                        Project.safe().warWithKit(),
+                        "unsafe",
+                        Project.unsafe().warWithKit()));
     }
 
     @AfterAll

@@ -67,7 +67,8 @@ class ContinuedSeriesTest {
         try (SqlFixture fixture = SqlFixture.start(database, 10)) {
             fixture.server().execute("CREATE TABLE bill (kind VARCHAR(20), shop VARCHAR(20), n BIGINT) " + options);
             fixture.server()
-                    .execute("INSERT INTO bill VALUES ('reçu', 'köln', 5), ('reçu', 'rome', 50), ('bill', 'rome', 500)");
+                    .execute(
+                            "INSERT INTO bill VALUES ('reçu', 'köln', 5), ('reçu', 'rome', 50), ('bill', 'rome', 500)");
 
             fixture.server().execute(script);
 
