@@ -31,6 +31,7 @@ import io.idempotent.Recovery;
 import io.idempotent.internal.cdi.check.Components;
 import io.idempotent.internal.cdi.check.InterceptionCheck;
 import io.idempotent.internal.cdi.check.Modules;
+import io.idempotent.internal.cdi.check.ScannedArchive;
 import io.idempotent.internal.support.settings.Findings;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.SettingsReader;
@@ -207,6 +208,23 @@ class WithoutScopeTest {
                         "IDEMPOTENT-390 " + Used.class.getName());
     }
 
+    /** The jar is deleted after the first search, so the second one can only succeed if it does not read it again. */
+    @Test
+    void archive_isReadOnceForTheChecksAndOpenApi_andAgainAfterARedeployment() throws IOException {
+        Path jar = writeJar(Used.class);
+        try (URLClassLoader first = newWebModule();
+                URLClassLoader second = newWebModule()) {
+            assertThat(Modules.in(first, new ScannedArchive()::idempotentClasses))
+                    .containsExactly(Used.class);
+            Files.delete(jar);
+
+            assertThat(errorsIn(first, Set.of())).isEmpty();
+            assertThat(warnings).singleElement().asString().startsWith("IDEMPOTENT-390 " + Used.class.getName());
+            assertThat(Modules.in(second, new ScannedArchive()::idempotentClasses))
+                    .isEmpty();
+        }
+    }
+
     @Test
     void damagedJar_isAWarning() throws IOException {
         descriptor("WEB-INF/lib/damaged.jar", "no archive");
@@ -234,6 +252,13 @@ class WithoutScopeTest {
 
     /** Checks a WAR that has some classes in a jar. */
     private List<String> errors(Set<Class<?>> beans, Class<?>... classes) throws IOException {
+        writeJar(classes);
+        try (URLClassLoader web = newWebModule()) {
+            return errorsIn(web, beans);
+        }
+    }
+
+    private Path writeJar(Class<?>... classes) throws IOException {
         Path jar = Files.createDirectories(war.resolve("WEB-INF/lib")).resolve("jobs.jar");
         try (ZipOutputStream entries = new ZipOutputStream(Files.newOutputStream(jar))) {
             for (Class<?> type : classes) {
@@ -244,19 +269,21 @@ class WithoutScopeTest {
                 }
             }
         }
+        return jar;
+    }
+
+    private URLClassLoader newWebModule() throws IOException {
         URL root =
                 Files.createDirectories(war.resolve("WEB-INF/classes")).toUri().toURL();
+        return new URLClassLoader(new URL[] {root}, getClass().getClassLoader());
+    }
+
+    private List<String> errorsIn(ClassLoader web, Set<Class<?>> beans) {
         Findings findings = new Findings(
                 SettingsReader.read(ConfigProvider.getConfig()), warning -> warnings.add(warning.toString()));
-        try (URLClassLoader web =
-                new URLClassLoader(new URL[] {root}, getClass().getClassLoader())) {
-            return Modules.in(
-                            web,
-                            () -> InterceptionCheck.run(
-                                    new Components(Set.of(), beans, Set.of(), Set.of()), List.of(), findings))
-                    .stream()
-                    .map(Problem::toString)
-                    .toList();
-        }
+        Components components = new Components(Set.of(), beans, Set.of(), Set.of());
+        return Modules.in(web, () -> InterceptionCheck.run(components, List.of(), findings)).stream()
+                .map(Problem::toString)
+                .toList();
     }
 }

@@ -2,125 +2,69 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi.check;
 
-import java.io.IOException;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
-import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Consumer;
-import java.util.regex.Pattern;
+import java.util.WeakHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.idempotent.Idempotent;
 import io.idempotent.internal.support.platform.ArchiveFiles;
-import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
-import io.idempotent.internal.support.types.ClassFile;
 
 /**
- * Indexes the classes and deployment descriptors of a WAR or an EAR, whether CDI knows those classes or not. It reads
- * the class files and loads no class.
+ * Describes the classes with {@code @Idempotent} in a WAR or an EAR, whether CDI knows those classes or not. No class is
+ * loaded for that. The deployment checks and the OpenAPI filter share one index, because a large archive takes seconds
+ * to read.
+ *
+ * @param annotatedClasses the sorted names of the classes that refer to {@code @Idempotent}, or to an annotation that
+ *     carries it, and the names of their subclasses
+ * @param usedClasses those of the annotated classes that another class has as the type of a field or variable
+ * @param inDescriptors the names that occur in batch job definitions and deployment descriptors
+ * @param webModules the paths of the WARs inside the EAR
+ * @param warnings a warning for each archive that could not be read to its end
  */
-final class ArchiveIndex {
-    /**
-     * The directories of the classes that are not indexed: this library, and Redisson with its dependencies. These
-     * classes have no idempotent methods, but make up most of a typical archive.
-     */
-    private static final List<String> LIBRARIES = Stream.of(
-                    "io/idempotent/internal",
-                    "io/idempotent/jaxrs/internal",
-                    "io/idempotent/spi",
-                    "org/redisson",
-                    "io/netty",
-                    "io/reactivex",
-                    "reactor/core",
-                    "net/bytebuddy",
-                    "com/fasterxml",
-                    "tools/jackson",
-                    "com/esotericsoftware",
-                    "org/yaml",
-                    "jodd")
-            .map(directory -> ".jar/" + directory + '/')
-            .toList();
+record ArchiveIndex(
+        List<String> annotatedClasses,
+        Set<String> usedClasses,
+        Set<String> inDescriptors,
+        Set<String> webModules,
+        List<Problem> warnings) {
+    private static final System.Logger LOG = System.getLogger("io.idempotent");
 
-    private static final Pattern DESCRIPTOR =
-            Pattern.compile(".*-INF/(batch-jobs/.*|batch|web|web-fragment|ejb-jar)\\.xml");
-    private static final Pattern XML_COMMENT = Pattern.compile("(?s)<!--.*?-->");
-    private static final Pattern QUALIFIED_NAME = Pattern.compile("[\\p{javaJavaIdentifierPart}.]+");
-
-    private final Map<String, ClassFile.Outline> classes = new TreeMap<>();
-    private final Set<String> webModules = new TreeSet<>();
-    private final Set<String> inDescriptors = new HashSet<>();
+    /** Holds the indexes by deployment and by root URLs. A redeployed archive has the same URLs, but a new class loader. */
+    private static final Map<ClassLoader, Map<Set<String>, ArchiveIndex>> BY_DEPLOYMENT = new WeakHashMap<>();
 
     /**
-     * Builds the index by reading the WAR or EAR that contains the given files.
+     * Returns the index of the WAR or EAR that contains the given files, and reads that archive if this is the first
+     * call of its deployment.
      *
      * @param files the URLs of some of the application's files; URLs outside a WAR or EAR are ignored
      */
-    ArchiveIndex(Stream<URL> files, Consumer<Problem> warnings) {
-        ArchiveFiles archives = new ArchiveFiles(ArchiveIndex::isWanted, this::add);
-        files.flatMap(file -> ArchiveFiles.applicationOf(file.toExternalForm()).stream())
-                .distinct()
-                .forEach(root -> {
-                    try {
-                        archives.read(root);
-                    } catch (IOException | RuntimeException unreadable) {
-                        warnings.accept(new Problem(
-                                Message.UNSEARCHABLE_ARCHIVE,
-                                root,
-                                "cannot be searched for @Idempotent methods that are not intercepted (" + unreadable
-                                        + "); make sure that the startup summary counts all of your operations"));
-                    }
-                });
-    }
-
-    private static boolean isWanted(String path) {
-        return path.endsWith(".class")
-                ? LIBRARIES.stream().noneMatch(path::contains)
-                : DESCRIPTOR.matcher(path).matches();
-    }
-
-    private void add(String path, byte[] content) {
-        if (path.contains("/WEB-INF/")) {
-            webModules.add(path.substring(0, path.indexOf("/WEB-INF/")));
-        }
-        if (path.endsWith(".class")) {
-            ClassFile.outline(content).ifPresent(outline -> classes.put(outline.name(), outline));
-        } else {
-            String xml = XML_COMMENT
-                    .matcher(new String(content, StandardCharsets.UTF_8))
-                    .replaceAll("");
-            QUALIFIED_NAME.matcher(xml).results().forEach(name -> inDescriptors.add(name.group()));
-        }
+    static synchronized ArchiveIndex of(Stream<URL> files) {
+        Set<String> roots = files.flatMap(file -> ArchiveFiles.applicationOf(file.toExternalForm()).stream())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        return BY_DEPLOYMENT
+                .computeIfAbsent(findLoaderOfDeployment(), any -> new HashMap<>())
+                .computeIfAbsent(roots, ArchiveIndex::read);
     }
 
     /**
-     * Returns the names of the classes that refer to {@code @Idempotent}, or to an annotation that carries it, and the
-     * names of their subclasses.
+     * Returns a class loader that ends with the current deployment. The library's own is preferred, because each module
+     * of an EAR has another context class loader.
      */
-    List<String> annotatedClasses() {
-        Set<String> bindings = new HashSet<>(Set.of(Idempotent.class.getName()));
-        Set<String> annotated = new TreeSet<>();
-        boolean grows = true;
-        while (grows) {
-            grows = false;
-            for (ClassFile.Outline type : classes.values()) {
-                if (annotated.contains(type.superclass()) || !Collections.disjoint(type.named(), bindings)) {
-                    grows |= (type.isAnnotation() ? bindings : annotated).add(type.name());
-                }
-            }
-        }
-        return List.copyOf(annotated);
+    private static ClassLoader findLoaderOfDeployment() {
+        return Components.isInApplication(ArchiveIndex.class)
+                ? ArchiveIndex.class.getClassLoader()
+                : Thread.currentThread().getContextClassLoader();
     }
 
-    /** Returns the paths of the WARs inside the EAR. */
-    Set<String> webModules() {
-        return webModules;
+    private static ArchiveIndex read(Set<String> roots) {
+        LOG.log(System.Logger.Level.DEBUG, () -> "Searching " + roots + " for @Idempotent");
+        return ArchiveScan.index(roots);
     }
 
     /** Returns whether a batch job definition or a deployment descriptor mentions the name of the class. */
@@ -128,10 +72,8 @@ final class ArchiveIndex {
         return inDescriptors.contains(type.getName());
     }
 
-    /** Returns whether another class of the archive has a field or variable of the given type. */
+    /** Returns whether another class of the archive has a field or variable of the given annotated type. */
     boolean isUsed(Class<?> type) {
-        return classes.values().stream()
-                .anyMatch(user ->
-                        !user.name().equals(type.getName()) && user.named().contains(type.getName()));
+        return usedClasses.contains(type.getName());
     }
 }

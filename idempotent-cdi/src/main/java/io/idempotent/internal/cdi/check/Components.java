@@ -56,9 +56,7 @@ public record Components(
     public List<ClassLoader> modules() {
         return Stream.concat(
                         Stream.of(Thread.currentThread().getContextClassLoader()),
-                        representatives()
-                                .filter(type -> file(type).anyMatch(Components::isOfApplication))
-                                .map(Class::getClassLoader))
+                        representatives().filter(Components::isInApplication).map(Class::getClassLoader))
                 .distinct()
                 .toList();
     }
@@ -87,8 +85,11 @@ public record Components(
         return Stream.ofNullable(type.getResource('/' + type.getName().replace('.', '/') + ".class"));
     }
 
-    private static boolean isOfApplication(URL file) {
-        return ArchiveFiles.applicationOf(file.toExternalForm()).isPresent();
+    /** Returns whether the file of a class is in a WAR or an EAR. */
+    static boolean isInApplication(Class<?> type) {
+        return file(type)
+                .anyMatch(
+                        url -> ArchiveFiles.applicationOf(url.toExternalForm()).isPresent());
     }
 
     /** Returns the beans that have the given class among their bean types, ignoring type arguments. */

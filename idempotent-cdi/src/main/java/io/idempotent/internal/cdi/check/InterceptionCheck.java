@@ -43,7 +43,7 @@ public final class InterceptionCheck {
         this.components = components;
         this.findings = findings;
         this.modules = components.modules();
-        this.archive = new ArchiveIndex(components.files(), findings::warn);
+        this.archive = ArchiveIndex.of(components.files());
     }
 
     /**
@@ -55,6 +55,7 @@ public final class InterceptionCheck {
      */
     public static List<Problem> run(Components components, List<String> checked, Findings findings) {
         InterceptionCheck check = new InterceptionCheck(components, findings);
+        check.archive.warnings().forEach(findings::warn);
         check.archive.annotatedClasses().stream()
                 .filter(name -> !checked.contains(name))
                 .forEach(check::check);

@@ -19,14 +19,14 @@ import org.eclipse.microprofile.config.ConfigProvider;
 public final class ScannedArchive implements ArchiveContents {
     /** Creates the instance for {@code ServiceLoader}, which needs a public constructor. */
     public ScannedArchive() {
-        // There is no state to set up, because each call scans the archive again.
+        // There is no state to set up, because ArchiveIndex retains what it has read.
     }
 
     @Override
     public List<Class<?>> idempotentClasses() {
         Findings findings = new Findings(SettingsReader.read(ConfigProvider.getConfig()));
-        ArchiveIndex archive =
-                new ArchiveIndex(new Components(Set.of(), Set.of(), Set.of(), Set.of()).files(), findings::warn);
+        ArchiveIndex archive = ArchiveIndex.of(new Components(Set.of(), Set.of(), Set.of(), Set.of()).files());
+        archive.warnings().forEach(findings::warn);
         List<ClassLoader> modules =
                 new ArrayList<>(List.of(Thread.currentThread().getContextClassLoader()));
         archive.webModules().forEach(path -> WildFlyModules.loaderOf(path).ifPresent(modules::add));

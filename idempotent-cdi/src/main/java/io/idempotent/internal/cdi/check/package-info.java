@@ -10,7 +10,7 @@
  * {@code DefinitionCheck} check a method against the {@code DeploymentContext}, and {@code ClassChecks} checks a class
  * as a whole. {@code IdempotentClasses} carries the class names to the running application. There,
  * {@code InterceptionCheck} compares the {@code ArchiveIndex} with the container's {@code Components} to find annotated
- * classes that are not intercepted.
+ * classes that are not intercepted. {@code ArchiveScan} makes that index.
  *
  * <p>Internal: may change any day.
  */

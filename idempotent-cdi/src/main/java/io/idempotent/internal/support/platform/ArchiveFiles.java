@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -51,7 +50,14 @@ public final class ArchiveFiles {
             .toList();
 
     private final Predicate<String> isWanted;
-    private final BiConsumer<String, byte[]> reader;
+    private final Reader reader;
+
+    /** Receives the selected files. */
+    @FunctionalInterface
+    public interface Reader {
+        /** Reads as much of a file as it needs, and leaves the stream open. */
+        void read(String path, InputStream content) throws IOException;
+    }
 
     /**
      * Creates a reader for the files that {@code isWanted} selects.
@@ -59,7 +65,7 @@ public final class ArchiveFiles {
      * @param isWanted tests a file's path relative to the root; a nested archive appears in the path as a directory
      * @param reader receives the path and the content of each selected file
      */
-    public ArchiveFiles(Predicate<String> isWanted, BiConsumer<String, byte[]> reader) {
+    public ArchiveFiles(Predicate<String> isWanted, Reader reader) {
         this.isWanted = isWanted;
         this.reader = reader;
     }
@@ -102,7 +108,9 @@ public final class ArchiveFiles {
                 if (isArchive(path)) {
                     readArchive(file, "", path + '/');
                 } else if (isWanted.test(path)) {
-                    reader.accept(path, Files.readAllBytes(file));
+                    try (InputStream content = Files.newInputStream(file)) {
+                        reader.read(path, content);
+                    }
                 }
             }
         }
@@ -111,9 +119,13 @@ public final class ArchiveFiles {
     private void readArchive(Path file, String directory, String prefix) throws IOException {
         try (ZipFile archive = new ZipFile(file.toFile())) {
             for (ZipEntry entry : Collections.list(archive.entries())) {
-                if (entry.getName().startsWith(directory)) {
+                if (!entry.getName().startsWith(directory)) {
+                    continue;
+                }
+                String path = prefix + entry.getName().substring(directory.length());
+                if (isNeeded(path)) {
                     try (InputStream content = archive.getInputStream(entry)) {
-                        readEntry(prefix + entry.getName().substring(directory.length()), content);
+                        readEntry(path, content);
                     }
                 }
             }
@@ -122,7 +134,10 @@ public final class ArchiveFiles {
 
     private void readEntries(ZipInputStream entries, String prefix) throws IOException {
         for (ZipEntry entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry()) {
-            readEntry(prefix + entry.getName(), entries);
+            String path = prefix + entry.getName();
+            if (isNeeded(path)) {
+                readEntry(path, entries);
+            }
         }
     }
 
@@ -131,9 +146,13 @@ public final class ArchiveFiles {
             try (ZipInputStream nested = new ZipInputStream(new ByteArrayInputStream(content.readAllBytes()))) {
                 readEntries(nested, path + '/');
             }
-        } else if (isWanted.test(path)) {
-            reader.accept(path, content.readAllBytes());
+        } else {
+            reader.read(path, content);
         }
+    }
+
+    private boolean isNeeded(String path) {
+        return isArchive(path) || isWanted.test(path);
     }
 
     private static boolean isArchive(String path) {

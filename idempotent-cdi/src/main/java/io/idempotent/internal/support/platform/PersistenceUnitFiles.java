@@ -83,7 +83,8 @@ final class PersistenceUnitFiles {
         List<String> found = new ArrayList<>();
         new ArchiveFiles(
                         name -> found.isEmpty() && isOfUnit(name),
-                        (name, content) -> search.apply(name, new String(content, StandardCharsets.ISO_8859_1))
+                        (name, content) -> search.apply(
+                                        name, new String(content.readAllBytes(), StandardCharsets.ISO_8859_1))
                                 .ifPresent(found::add))
                 .read(url.substring(0, url.length() - DESCRIPTOR.length()));
         return found.stream().findFirst();

@@ -17,7 +17,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Parses a class file to find out which methods each method calls and which objects it creates, which reflection cannot
@@ -25,7 +24,6 @@ import java.util.stream.Collectors;
  */
 public final class ClassFile {
     private static final int BRIDGE = Modifier.VOLATILE;
-    private static final int ANNOTATION = 0x2000;
     private static final int FIELD = 9;
     private static final int METHOD = 10;
     private static final int INTERFACE_METHOD = 11;
@@ -173,34 +171,6 @@ public final class ClassFile {
             read.readConstants();
             read.readMembers(name);
             return Optional.of(read);
-        } catch (IOException | RuntimeException unreadable) {
-            return Optional.empty();
-        }
-    }
-
-    /**
-     * A summary of a class file, without the code of its methods.
-     *
-     * @param named the names of the types of the class's annotations and fields
-     */
-    public record Outline(String name, String superclass, boolean isAnnotation, Set<String> named) {}
-
-    /**
-     * Reads the {@link Outline} of a class file. Returns empty if the file is damaged; no server could load such a
-     * class either.
-     */
-    public static Optional<Outline> outline(byte[] file) {
-        try {
-            ClassFile read = new ClassFile(new DataInputStream(new ByteArrayInputStream(file)));
-            read.readConstants();
-            boolean isAnnotation = (read.content.readUnsignedShort() & ANNOTATION) != 0;
-            String name = read.type(read.content.readUnsignedShort());
-            int parent = read.content.readUnsignedShort();
-            Set<String> named = Arrays.stream(read.texts)
-                    .filter(text -> text != null && text.startsWith("L") && text.endsWith(";"))
-                    .map(text -> text.substring(1, text.length() - 1).replace('/', '.'))
-                    .collect(Collectors.toUnmodifiableSet());
-            return Optional.of(new Outline(name, parent == 0 ? "" : read.type(parent), isAnnotation, named));
         } catch (IOException | RuntimeException unreadable) {
             return Optional.empty();
         }

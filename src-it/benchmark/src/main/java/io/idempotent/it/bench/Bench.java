@@ -35,6 +35,7 @@ public final class Bench {
         parts.put("features", new FeaturesPart());
         parts.put("memory", new MemoryPart());
         parts.put("server", new ServerPart());
+        parts.put("startup", new StartupPart());
         return parts;
     }
 
