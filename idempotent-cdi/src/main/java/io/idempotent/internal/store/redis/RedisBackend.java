@@ -2,11 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.redis;
 
-import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -104,39 +101,26 @@ public final class RedisBackend implements AutoCloseable {
      *     text of a file, which may contain passwords
      */
     public static RedisBackend built(Settings.Redis settings, Optional<Integer> connections) {
-        RedissonClient client = onTemporaryThread(() -> Redisson.create(config(settings, connections)));
+        RedissonClient client = onTemporaryThread(() -> createClient(settings, connections));
         return new RedisBackend(() -> client, true, settings);
     }
 
     /**
-     * Builds the client's configuration. If a Redisson configuration file is set, the file replaces the library's
-     * connection settings; the key prefix still applies.
+     * Creates a client that connects at its first command. If a Redisson configuration file is set, the file replaces
+     * the library's connection settings; the key prefix still applies.
      */
-    static Config config(Settings.Redis settings, Optional<Integer> connections) {
+    private static RedissonClient createClient(Settings.Redis settings, Optional<Integer> connections) {
         Scripts.requirePrefix(settings.keyPrefix());
-        Config config = settings.configFile()
-                .map(RedisBackend::parseConfig)
-                .orElseGet(() -> configureSingleServer(
-                        settings.address().orElseThrow(), settings.timeout(), connections.orElse(MAX_CONNECTIONS)));
-        return config.setLazyInitialization(true);
+        return settings.configFile()
+                .map(path -> RedissonFile.read(path).createClient())
+                .orElseGet(() -> Redisson.create(config(settings, connections)));
     }
 
-    private static Config parseConfig(String file) {
-        String yaml;
-        try {
-            yaml = Files.readString(Path.of(file));
-        } catch (IOException unreadable) {
-            throw new IllegalArgumentException(
-                    "the file of idempotent.redis.config-file cannot be read: " + unreadable);
-        }
-        try {
-            return Config.fromYAML(yaml);
-        } catch (Exception unreadable) {
-            // Exception is caught because Redisson 3 declares an IOException here and Redisson 4 does not. The cause is
-            // omitted because a YAML parser quotes the faulty lines, which may contain a password.
-            throw new IllegalArgumentException("The Redisson YAML of idempotent.redis.config-file cannot be read: "
-                    + unreadable.getClass().getSimpleName());
-        }
+    /** Builds the configuration of a client for {@code idempotent.redis.address}. */
+    static Config config(Settings.Redis settings, Optional<Integer> connections) {
+        return configureSingleServer(
+                        settings.address().orElseThrow(), settings.timeout(), connections.orElse(MAX_CONNECTIONS))
+                .setLazyInitialization(true);
     }
 
     private static Config configureSingleServer(String address, Duration timeout, int connections) {
