@@ -224,6 +224,15 @@ class SearchByKeyPartTest {
     }
 
     @Test
+    void keyOfManyBytes_isAGapOnlyIfItIsCut() {
+        shop.place("订".repeat(98));
+        shop.pay("é".repeat(200), 1);
+        shop.ship("😀".repeat(122), "SO-77");
+
+        assertThat(listGaps(console.findByKeyPart("SO-7", 100))).containsExactly("KEY_CUT ship");
+    }
+
+    @Test
     void newestCalls_comeFirst_whateverTheirIds_untilTheLimit() {
         shop.place("SO-7");
         skipIds();

@@ -7,6 +7,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.KeyType;
@@ -44,6 +46,15 @@ final class SearchGaps {
             WHERE id >= :first_id AND id <= :last_id
             GROUP BY operation ORDER BY operation {limit}""");
 
+    /**
+     * Selects the keys that may be cut. Most databases give their length in bytes, which can be three times the length
+     * by which a key is cut. Their length in characters would not do either, because an emoji takes two places.
+     */
+    private static final Sql LONG_KEYS = Sql.of(Locks.NONE, """
+            SELECT operation, key_text FROM {reservation}
+            WHERE id >= :first_id AND id <= :last_id AND {key_length} >= :cut
+            ORDER BY id {limit}""");
+
     private static final Parameters MARKS = Parameters.of("not_stored", KeyText.NOT_STORED)
             .and("erased", KeyText.ERASED)
             .and("cut", SHORTEST_CUT_TEXT)
@@ -59,8 +70,26 @@ final class SearchGaps {
 
     /** Returns the gaps among the rows from <code>:first_id</code> to <code>:last_id</code>. */
     Stream<Gap> findIn(Parameters range) throws Exception {
-        return database.inNewTransaction(session -> session.find(OF_RANGE, this::read, MARKS.and(range))).stream()
-                .flatMap(List::stream);
+        List<Gap> possible =
+                database.inNewTransaction(session -> session.find(OF_RANGE, this::read, MARKS.and(range))).stream()
+                        .flatMap(List::stream)
+                        .toList();
+        if (possible.stream().noneMatch(gap -> gap.reason() == Reason.KEY_CUT)) {
+            return possible.stream();
+        }
+        Set<Gap> cut = findCutKeys(range);
+        return possible.stream().filter(gap -> gap.reason() != Reason.KEY_CUT || cut.contains(gap));
+    }
+
+    private Set<Gap> findCutKeys(Parameters range) throws Exception {
+        return database.inNewTransaction(session -> session.find(LONG_KEYS, this::readIfCut, MARKS.and(range))).stream()
+                .flatMap(Optional::stream)
+                .collect(Collectors.toSet());
+    }
+
+    private Optional<Gap> readIfCut(ResultSet row) throws SQLException {
+        Gap gap = new Gap(Reason.KEY_CUT, Optional.of(Row.string(row, "operation")));
+        return mayBeCut(Row.string(row, "key_text")) ? Optional.of(gap) : Optional.empty();
     }
 
     private List<Gap> read(ResultSet row) throws SQLException {
