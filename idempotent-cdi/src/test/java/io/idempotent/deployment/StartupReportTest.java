@@ -23,6 +23,7 @@ import jakarta.inject.Named;
 import jakarta.inject.Qualifier;
 import jakarta.transaction.Transactional;
 
+import io.agroal.api.AgroalDataSource;
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
@@ -41,6 +42,8 @@ import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -61,6 +64,15 @@ class StartupReportTest {
 
     @ApplicationScoped
     static class Databases {
+        static String urlOfLedger = "";
+
+        @Produces
+        @Named("ledger")
+        @Other
+        DataSource ledger() {
+            return JtaServer.pool(urlOfLedger, 1);
+        }
+
         @Produces
         @Named("orders")
         @Other
@@ -161,6 +173,30 @@ class StartupReportTest {
     @Test
     void oneUnitOnTheSameDatabase_underAnyName_isEnough() throws IOException {
         assertThat(warnings(unit("orders") + unit("alias"))).isEmpty();
+    }
+
+    /** MySQL's driver does not report a replication URL, so the servers are asked for their names. */
+    @ParameterizedTest
+    @Tag("slow")
+    @Tag("mariadb")
+    @CsvSource({"'replication://$1,$1', true", "//$1, true", "'replication://$1,$1', false"})
+    void unitBesideAReplicationUrl_isAWarningOnlyOnAnotherDatabase(String hosts, boolean isSame) throws IOException {
+        String url = TestDatabase.MARIADB.newUrl();
+        String server = "jdbc:\\w+://([^/]+)";
+        Databases.urlOfLedger =
+                (isSame ? url : TestDatabase.MARIADB.newUrl()).replaceFirst(server, "jdbc:mysql:" + hosts);
+        AgroalDataSource records = JtaServer.pool(url.replaceFirst(server, "jdbc:mysql:replication://$1,$1"), 8);
+
+        assertThat(warnings(
+                        unit("ledger"),
+                        () -> Application.start(
+                                TestDatabase.MARIADB,
+                                records,
+                                Map.of("idempotent.datasource", "default"),
+                                Desk.class,
+                                Databases.class)))
+                .filteredOn(warning -> warning.startsWith("IDEMPOTENT-395"))
+                .hasSize(isSame ? 0 : 1);
     }
 
     @Test

@@ -4,7 +4,6 @@ package io.idempotent.internal.store.datasource;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 import io.idempotent.internal.store.sql.dialect.Dialects;
 import io.idempotent.internal.store.sql.schema.DatabaseLocation;
@@ -56,13 +55,14 @@ public record WrongDatabaseCheck(ServerLookup server, String datasource, Databas
      */
     private boolean isElsewhere(String other) {
         return DatabaseLocation.of(server, other, Dialects::find)
-                .map(location -> !location.equals(records))
+                .map(location -> !location.isSameAs(records))
                 .orElse(ServerNames.isDefaultDatasource(datasource) && !ServerNames.isDefaultDatasource(other));
     }
 
     private boolean isDefault() {
         return ServerNames.isDefaultDatasource(datasource)
                 || DatabaseLocation.of(server, PersistenceUnits.DEFAULT_DATASOURCE, Dialects::find)
-                        .equals(Optional.of(records));
+                        .filter(records::isSameAs)
+                        .isPresent();
     }
 }

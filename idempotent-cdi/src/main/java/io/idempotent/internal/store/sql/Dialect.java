@@ -430,6 +430,11 @@ public interface Dialect {
         return Optional.empty();
     }
 
+    /** Returns the server's own name, or empty if the JDBC driver always reports a URL that identifies the server. */
+    default Optional<String> serverBehindUrl(Connection connection) throws SQLException {
+        return Optional.empty();
+    }
+
     /** Returns a warning for the log if the project's tests have not run on this database product. */
     default Optional<String> untested() {
         return Optional.empty();

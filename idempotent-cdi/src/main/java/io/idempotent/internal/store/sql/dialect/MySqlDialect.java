@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.store.sql.Claim;
@@ -41,6 +42,12 @@ final class MySqlDialect extends InnoDbDialect {
     @Override
     OldestVersion oldestVersion() {
         return new OldestVersion("MySQL", 8, 0);
+    }
+
+    /** MySQL's driver does not report a replication URL. */
+    @Override
+    public Optional<String> serverBehindUrl(Connection connection) throws SQLException {
+        return Optional.of(query(connection, "SELECT CONCAT_WS('/', @@hostname, @@port)"));
     }
 
     /**

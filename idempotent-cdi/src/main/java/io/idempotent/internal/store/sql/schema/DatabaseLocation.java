@@ -15,14 +15,15 @@ import io.idempotent.internal.store.sql.RedactedSqlError;
 import io.idempotent.internal.support.settings.ServerLookup;
 
 /**
- * Identifies the database to which a datasource connects. Two datasources with equal locations share their database.
+ * Identifies the database to which a datasource connects.
  *
  * @param product the name and version of the database product
- * @param url the JDBC URL without parameters. Never put it into a message, because some drivers have credentials in
- *     other parts of the URL
+ * @param url the JDBC URL without parameters; empty if the driver does not report it. Never put it into a message,
+ *     because some drivers have credentials in other parts of the URL
+ * @param server the name that the server gives itself; empty unless its driver can fail to report the URL
  * @param catalog the connection's catalog; empty if the product has none
  */
-public record DatabaseLocation(String product, String url, String catalog) {
+public record DatabaseLocation(String product, String url, String server, String catalog) {
     /**
      * Connects to a datasource and returns its location. Call it outside any transaction. Returns empty if the
      * datasource does not exist or does not respond.
@@ -53,9 +54,19 @@ public record DatabaseLocation(String product, String url, String catalog) {
                             + about.getDatabaseMajorVersion()
                             + '.'
                             + about.getDatabaseMinorVersion()),
-                    String.valueOf(about.getURL()).replaceFirst("[?;].*", ""),
+                    ReportedUrl.read(about),
+                    dialect.isPresent()
+                            ? dialect.get().serverBehindUrl(connection).orElse("")
+                            : "",
                     Objects.requireNonNullElse(connection.getCatalog(), ""));
         }
+    }
+
+    /** Returns whether two datasources share their database. */
+    public boolean isSameAs(DatabaseLocation other) {
+        boolean isSameServer =
+                url.isEmpty() || other.url.isEmpty() ? server.equals(other.server) : url.equals(other.url);
+        return isSameServer && product.equals(other.product) && catalog.equals(other.catalog);
     }
 
     @Override

@@ -17,7 +17,8 @@ import io.idempotent.internal.support.settings.Problem;
 /**
  * The {@link Route} of an application without {@code TenantDatabases}, which is expected to use one database. It warns
  * if a connection leads to another database than the one that startup has checked. It compares the URL and the catalog,
- * which drivers usually know without a round trip.
+ * which drivers usually know without a round trip. If a driver does not report the URL, only the catalog is left: asking
+ * the server for its name would cost each call a round trip, and would take a failover for a second database.
  */
 final class RoutingWatch implements Route {
     private static final Problem SECOND_DATABASE = new Problem(
@@ -38,10 +39,7 @@ final class RoutingWatch implements Route {
     private final Optional<Address> first;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-    /**
-     * Identifies the database of a connection. The URL is stored without its parameters, which can contain a password
-     * that changes.
-     */
+    /** Identifies the database of a connection, by its {@link ReportedUrl} and its catalog. */
     private record Address(String url, String catalog) {}
 
     private RoutingWatch(
@@ -93,13 +91,9 @@ final class RoutingWatch implements Route {
      */
     private Optional<Address> readAddress(Connection connection) throws SQLException {
         try {
-            String url = String.valueOf(connection.getMetaData().getURL());
-            int end = 0;
-            while (end < url.length() && url.charAt(end) != '?' && url.charAt(end) != ';') {
-                end++;
-            }
             return Optional.of(new Address(
-                    url.substring(0, end), isSchemaConfigured ? "" : String.valueOf(connection.getCatalog())));
+                    ReportedUrl.read(connection.getMetaData()),
+                    isSchemaConfigured ? "" : String.valueOf(connection.getCatalog())));
         } catch (SQLException broken) {
             // Reading the catalog may have sent a query, which may have received the error for a rollback or a
             // failover. The server sends such an error only once, so rethrow it; otherwise the transaction would not
