@@ -33,8 +33,11 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
  * Each wrong program of a module's {@link Catalog} gets its message. Changed as the message says, it deploys without any message, two
  * different events both run, and a retry has no second effect.
  * Ordinary programs share two deployments: one for the wrong ones, and one for the fixed ones.
+ *
+ * <p>{@code -Dremedies.message=203} runs only the programs of the message with that number.
  */
 public abstract class RemediesContract {
+    private static final String SELECTION = "remedies.message";
     private static final String PREFIX = "IDEMPOTENT-";
     private static final List<String> IDS = List.of("a", "a", "b");
 
@@ -59,8 +62,7 @@ public abstract class RemediesContract {
     @TestFactory
     @Tag("slow")
     Stream<DynamicNode> everyRemedy_works(@TempDir Path folder) throws Exception {
-        List<Message> messages =
-                Catalog.of(Path.of(System.getProperty("basedir", "."))).messages();
+        List<Message> messages = selectMessages();
         List<Program> wrong = programs(messages.stream().map(Message::wrong));
         List<Program> fixed = programs(messages.stream()
                 .flatMap(message -> message.remedies().stream())
@@ -76,6 +78,17 @@ public abstract class RemediesContract {
         return messages.stream()
                 .filter(message -> message.wrong() instanceof Program)
                 .map(message -> dynamicContainer(message.number() + " " + message.words(), tests(message, observed)));
+    }
+
+    private static List<Message> selectMessages() {
+        String number = System.getProperty(SELECTION, "");
+        List<Message> messages = Catalog.of(Path.of(System.getProperty("basedir", "."))).messages().stream()
+                .filter(message -> number.isEmpty() || message.number().equals(number))
+                .toList();
+        assertTrue(
+                messages.stream().anyMatch(message -> message.wrong() instanceof Program),
+                () -> "This module's remedies.txt has no program for " + SELECTION + "=" + number);
+        return messages;
     }
 
     private static List<Program> programs(Stream<Catalog.Proof> proofs) {
@@ -133,17 +146,19 @@ public abstract class RemediesContract {
 
         /** A failed deployment reports no warnings, and none of the errors that are found later. Those programs run alone. */
         Map<Program, Observed> observeWrong(List<Program> programs) throws Exception {
-            Map<Program, Observed> observed = observe(ordinary(programs));
+            Map<Program, Observed> observed = observeOrdinary(programs);
             observed.values().removeIf(one -> one.messages().isEmpty());
             return withOthers(observed, programs);
         }
 
         Map<Program, Observed> observeFixed(List<Program> programs) throws Exception {
-            return withOthers(observe(ordinary(programs)), programs);
+            return withOthers(observeOrdinary(programs), programs);
         }
 
-        private static List<Program> ordinary(List<Program> programs) {
-            return programs.stream().filter(Program::isOrdinary).toList();
+        private Map<Program, Observed> observeOrdinary(List<Program> programs) throws Exception {
+            List<Program> ordinary =
+                    programs.stream().filter(Program::isOrdinary).toList();
+            return ordinary.isEmpty() ? new HashMap<>() : observe(ordinary);
         }
 
         private Map<Program, Observed> withOthers(Map<Program, Observed> observed, List<Program> all) throws Exception {
