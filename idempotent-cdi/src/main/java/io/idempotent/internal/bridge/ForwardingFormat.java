@@ -30,6 +30,11 @@ public interface ForwardingFormat extends AnswerFormat {
         return Optional.empty();
     }
 
+    /** Returns why the current request's first response cannot be rebuilt if it was never sent, as far as that is known. */
+    default Optional<String> explainUnsentResponse() {
+        return Optional.empty();
+    }
+
     @Override
     default boolean covers(Type declared) {
         return format().covers(declared);

@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
+import io.idempotent.internal.bridge.ForwardingFormat;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.value.outcome.OutcomeWithResponse.Rule;
 import io.idempotent.internal.value.result.RoundTripCheck;
@@ -131,13 +132,18 @@ public final class OutcomeReader {
         if (!outcome.isReplayableWithoutResponse()) {
             warnings.accept(
                     Message.RESULT_WITHHELD,
-                    "a retry gets answer-gone, because the first response was never sent, or was too large. It is a"
-                            + " stream, or an opaque provider could have hidden a part of it."
-                            + " Declare the providers that warning 480 names repeatable,"
-                            + " if they do not depend on the method");
+                    "a retry gets answer-gone, because the first response was never sent, or was too large, and"
+                            + " cannot be rebuilt"
+                            + explainUnsentResponse().map(". "::concat).orElse(""));
             throw gone();
         }
         return beginning(outcome.unfiltered());
+    }
+
+    private Optional<String> explainUnsentResponse() {
+        return request.map(ServedRequest::format).or(() -> responses).orElse(null) instanceof ForwardingFormat http
+                ? http.explainUnsentResponse()
+                : Optional.empty();
     }
 
     private OutcomeWithResponse parse(Bytes outcome) {

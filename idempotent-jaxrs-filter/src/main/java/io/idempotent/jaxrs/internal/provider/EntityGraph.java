@@ -26,6 +26,7 @@ import java.util.function.Predicate;
 import java.util.stream.BaseStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.xml.transform.Source;
 
 import jakarta.json.JsonValue;
 import jakarta.ws.rs.core.StreamingOutput;
@@ -71,6 +72,8 @@ public final class EntityGraph {
             } else if (!Runtimes.isOfPlatform(type)) {
                 found.add(type);
                 nested = nestedInFields(value, field -> !Modifier.isTransient(field.getModifiers()));
+            } else if (Jaxb.isElement(type)) {
+                nested = nestedInFields(value, field -> true);
             } else if (isCollectionOrMap(value) && !(value instanceof JsonValue)) {
                 found.add(type);
             }
@@ -154,17 +157,22 @@ public final class EntityGraph {
         return entity instanceof AutoCloseable
                 || entity instanceof StreamingOutput
                 || (entity instanceof Iterable<?> && !(entity instanceof Collection<?>))
-                || hasStream(entity, Collections.newSetFromMap(new IdentityHashMap<>()));
+                || contains(entity, type -> isOneOf(STREAMS, type));
     }
 
-    private static boolean hasStream(Object value, Set<Object> seen) {
-        if (isOneOf(STREAMS, value.getClass())) {
+    /** Returns whether the entity, or an object in it that is no plain value, has one of the given classes. */
+    static boolean contains(Object entity, Predicate<Class<?>> isSought) {
+        return contains(entity, isSought, Collections.newSetFromMap(new IdentityHashMap<>()));
+    }
+
+    private static boolean contains(Object value, Predicate<Class<?>> isSought, Set<Object> seen) {
+        if (isSought.test(value.getClass())) {
             return true;
         }
         List<Object> nested = hasInspectedFields(value) ? nestedInFields(value, field -> true) : nestedElements(value);
         if (!nested.isEmpty() && seen.add(value)) {
             for (Object part : nested) {
-                if (hasStream(part, seen)) {
+                if (contains(part, isSought, seen)) {
                     return true;
                 }
             }
@@ -209,7 +217,11 @@ public final class EntityGraph {
     /** Returns whether a class is one of the JDK that is neither a container nor a stream, such as a string or a date. */
     static boolean isPlainValue(Class<?> type) {
         return IS_PLAIN_VALUE.computeIfAbsent(
-                type, any -> isOfJdk(any) && !isOneOf(CONTAINERS, any) && !isOneOf(STREAMS, any));
+                type,
+                any -> isOfJdk(any)
+                        && !isOneOf(CONTAINERS, any)
+                        && !isOneOf(STREAMS, any)
+                        && !Source.class.isAssignableFrom(any));
     }
 
     private static boolean isOneOf(List<Class<?>> kinds, Class<?> type) {

@@ -3,10 +3,13 @@
 package io.idempotent.jaxrs.internal.provider;
 
 import java.io.InputStream;
+import java.util.List;
 import java.util.Set;
 
+import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.StreamingOutput;
 
+import io.idempotent.jaxrs.internal.provider.Classifier.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,10 +18,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InspectedEntity {
     private final Object entity;
+    private final Role role;
     private volatile @Nullable Set<Class<?>> classes;
 
-    public InspectedEntity(Object entity) {
+    /**
+     * Wraps an entity.
+     *
+     * @param types the content types that the response to the current request may get
+     */
+    public InspectedEntity(Object entity, List<MediaType> types) {
         this.entity = entity;
+        this.role = types.stream().anyMatch(Jaxb::isXml) ? Role.XML_ENTITY : Role.ENTITY;
+    }
+
+    Role role() {
+        return role;
     }
 
     Object entity() {

@@ -37,8 +37,10 @@ public final class ProviderChain {
     /** The traits that at least one of the filters has. */
     private final Set<Trait> filterTraits = EnumSet.noneOf(Trait.class);
 
-    private final Map<Class<?>, List<ClassifiedProvider>> byEntity = new ConcurrentHashMap<>();
-    private final Map<Class<?>, List<ClassifiedProvider>> serializingByEntity = new ConcurrentHashMap<>();
+    private final Map<EntityClass, List<ClassifiedProvider>> byEntity = new ConcurrentHashMap<>();
+    private final Map<EntityClass, List<ClassifiedProvider>> serializingByEntity = new ConcurrentHashMap<>();
+
+    private record EntityClass(Class<?> type, Role role) {}
 
     /**
      * Classifies the providers of a resource method.
@@ -119,7 +121,7 @@ public final class ProviderChain {
                 }
             }
             for (Class<?> type : inspected.classes()) {
-                writing.addAll(codeOf(type));
+                writing.addAll(codeOf(new EntityClass(type, inspected.role())));
             }
             return writing;
         } catch (RuntimeException | LinkageError unreadable) {
@@ -153,7 +155,8 @@ public final class ProviderChain {
         List<ClassifiedProvider> code = new ArrayList<>();
         try {
             for (Class<?> type : inspected.classes()) {
-                code.addAll(serializingByEntity.computeIfAbsent(type, this::codeThatSerializes));
+                code.addAll(serializingByEntity.computeIfAbsent(
+                        new EntityClass(type, inspected.role()), this::codeThatSerializes));
             }
             return code;
         } catch (RuntimeException | LinkageError unreadable) {
@@ -161,21 +164,23 @@ public final class ProviderChain {
         }
     }
 
-    private List<ClassifiedProvider> codeThatSerializes(Class<?> type) {
+    private List<ClassifiedProvider> codeThatSerializes(EntityClass written) {
+        Class<?> type = written.type();
         if (Runtimes.isOfPlatform(type)) {
             return List.of(new ClassifiedProvider(type, classifier.isDeclared(type), Set.of(), List.of(), Set.of()));
         }
-        return codeOf(type).stream()
+        return codeOf(written).stream()
                 .filter(code -> code.type() != type || EntityGraph.hasBehaviour(type))
                 .toList();
     }
 
     /** Returns whether a getter or serializer of the class may run a query. */
     public boolean mayRunQuery(Class<?> entityClass) {
-        return codeOf(entityClass).stream().anyMatch(code -> code.has(Trait.MAY_RUN_QUERY));
+        return codeOf(new EntityClass(entityClass, Role.ENTITY)).stream()
+                .anyMatch(code -> code.has(Trait.MAY_RUN_QUERY));
     }
 
-    private List<ClassifiedProvider> codeOf(Class<?> entityClass) {
+    private List<ClassifiedProvider> codeOf(EntityClass entityClass) {
         return byEntity.computeIfAbsent(entityClass, this::classifyEntity);
     }
 
@@ -208,14 +213,32 @@ public final class ProviderChain {
         return isOpaque;
     }
 
-    private List<ClassifiedProvider> classifyEntity(Class<?> type) {
+    /**
+     * Returns the providers that can take part in a response of the given content types, and the code in the entities
+     * seen so far. This is all that is known of a response that was not stored.
+     */
+    public List<ClassifiedProvider> findPossibleCode(List<MediaType> types) {
+        Stream<ClassifiedProvider> ofTypes = writers().filter(writer -> produces(writer.type(), types));
+        return Stream.of(filters(), ofTypes, codeInSeenEntities())
+                .flatMap(code -> code)
+                .toList();
+    }
+
+    private Stream<ClassifiedProvider> codeInSeenEntities() {
+        return byEntity.values().stream().flatMap(List::stream);
+    }
+
+    private List<ClassifiedProvider> classifyEntity(EntityClass written) {
+        Class<?> type = written.type();
         if (Runtimes.isOfPlatform(type)) {
             return List.of();
         }
         Set<String> called =
                 all().flatMap(provider -> provider.called().stream()).collect(Collectors.toSet());
-        Stream<Annotation> annotations = annotationsIn(type).flatMap(ProviderChain::withMetaAnnotations);
-        return Stream.concat(classifier.classify(type, Role.ENTITY, called), classifier.serializers(annotations))
+        Stream<Annotation> annotations = Stream.concat(
+                annotationsIn(type).flatMap(ProviderChain::withMetaAnnotations),
+                written.role() == Role.XML_ENTITY ? Jaxb.findAdaptersOfPackages(type) : Stream.empty());
+        return Stream.concat(classifier.classify(type, written.role(), called), classifier.serializers(annotations))
                 .toList();
     }
 
@@ -262,8 +285,8 @@ public final class ProviderChain {
      * use.
      */
     public Stream<ThreadLocal<?>> threadLocals() {
-        Stream<ClassifiedProvider> ofEntities = byEntity.values().stream().flatMap(List::stream);
-        Stream<Field> fields = Stream.concat(all(), ofEntities).flatMap(provider -> provider.threadLocals().stream());
+        Stream<Field> fields =
+                Stream.concat(all(), codeInSeenEntities()).flatMap(provider -> provider.threadLocals().stream());
         return fields.map(field -> EntityGraph.read(field, field.getDeclaringClass()))
                 .filter(ThreadLocal.class::isInstance)
                 .<ThreadLocal<?>>map(ThreadLocal.class::cast);

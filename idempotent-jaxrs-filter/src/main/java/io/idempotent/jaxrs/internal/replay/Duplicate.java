@@ -217,8 +217,8 @@ final class Duplicate {
         if (type.isEmpty()) {
             return false;
         }
-        Optional<StoredResponse> json = bound.sent().or(bound::draft).filter(StoredResponse::isJson);
-        return json.isPresent() && facts.renderer().hidesMore(json.get().tagged(type));
+        Optional<StoredResponse> first = bound.sent().or(bound::draft).filter(StoredResponse::isJsonOrXml);
+        return first.isPresent() && facts.renderer().hidesMore(first.get().tagged(type));
     }
 
     /**

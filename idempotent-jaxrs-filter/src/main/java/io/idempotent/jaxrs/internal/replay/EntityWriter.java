@@ -21,6 +21,7 @@ import io.idempotent.jaxrs.internal.platform.DirectWriters;
 import io.idempotent.jaxrs.internal.platform.JacksonViews;
 import io.idempotent.jaxrs.internal.platform.Runtimes;
 import io.idempotent.jaxrs.internal.provider.EntityGraph;
+import io.idempotent.jaxrs.internal.provider.Jaxb;
 import io.idempotent.spi.Bytes;
 
 /**
@@ -69,7 +70,7 @@ record EntityWriter(
         Map<Class<?>, Object> chosen = views.current();
         try {
             Optional<MessageBodyWriter<Object>> writer = find(entity, type, mediaType)
-                    .filter(found -> isOfRuntime(found) && leavesWhole(entity, found, mediaType));
+                    .filter(found -> isOfRuntime(found.getClass()) && leavesWhole(entity, found, mediaType));
             if (writer.isEmpty()) {
                 return Optional.empty();
             }
@@ -96,8 +97,8 @@ record EntityWriter(
      * writer counts as the runtime's if it declares no methods, because it can then only configure the writer in its
      * constructor.
      */
-    private static boolean isOfRuntime(Object writer) {
-        return IS_OF_RUNTIME.computeIfAbsent(writer.getClass(), EntityWriter::hasNoApplicationMethods);
+    static boolean isOfRuntime(Class<?> writer) {
+        return IS_OF_RUNTIME.computeIfAbsent(writer, EntityWriter::hasNoApplicationMethods);
     }
 
     private static boolean hasNoApplicationMethods(Class<?> writer) {
@@ -111,7 +112,8 @@ record EntityWriter(
                 || entity instanceof Character
                 || entity instanceof JsonValue
                 || (writer.isWriteable(Anything.class, Anything.class, resource.annotations(), mediaType)
-                        && !EntityGraph.isWrittenOnce(entity));
+                        && !EntityGraph.isWrittenOnce(entity))
+                || (Jaxb.isXml(mediaType) && Jaxb.leavesWhole(entity));
     }
 
     /** A buffer that throws an exception when its content would exceed a limit. */

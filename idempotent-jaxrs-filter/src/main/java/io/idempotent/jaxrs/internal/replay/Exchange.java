@@ -43,7 +43,7 @@ public final class Exchange implements ServedRequest {
 
     @Override
     public AnswerFormat format() {
-        return new RequestFormat(first, facts.renderer(), facts.path());
+        return new RequestFormat(first, facts);
     }
 
     @Override

@@ -24,20 +24,25 @@ import org.jspecify.annotations.Nullable;
  * {@link AnswerFormat} delegates to the request's {@link FirstRequest}, {@link ResultRenderer} and
  * {@link ResponsePath}.
  */
-record RequestFormat(FirstRequest first, ResultRenderer format, ResponsePath path) implements ForwardingFormat {
+record RequestFormat(FirstRequest first, RequestFacts facts) implements ForwardingFormat {
+    @Override
+    public ResultRenderer format() {
+        return facts.renderer();
+    }
+
     @Override
     public boolean awaitsResponse(@Nullable Object outcome) {
         first.ended(outcome);
-        return first.awaitsResponse() || (outcome != null && path.isStreamed(outcome));
+        return first.awaitsResponse() || (outcome != null && facts.path().isStreamed(outcome));
     }
 
     @Override
     public Optional<MutableResponse> findMutableResponse(Object result) {
         first.forgetChangedDraft();
-        if (!path.isRenderedAgain(result)) {
+        if (!facts.path().isRenderedAgain(result)) {
             return Optional.empty();
         }
-        if (path.isIntercepted()) {
+        if (facts.path().isIntercepted()) {
             first.distrustDraft();
         }
         return Optional.of(new ResponseTo(result, first));
@@ -86,6 +91,11 @@ record RequestFormat(FirstRequest first, ResultRenderer format, ResponsePath pat
     }
 
     @Override
+    public Optional<String> explainUnsentResponse() {
+        return Optional.of(new UnsentResponse(facts).explain());
+    }
+
+    @Override
     public boolean restrictsOutcome() {
         return first.restrictsOutcome();
     }
@@ -97,12 +107,12 @@ record RequestFormat(FirstRequest first, ResultRenderer format, ResponsePath pat
 
     @Override
     public boolean needsThread(@Nullable Object outcome) {
-        return path.needsThread(outcome);
+        return facts.path().needsThread(outcome);
     }
 
     @Override
     public Runnable withViews(Runnable task) {
-        return path.movedTo(task);
+        return facts.path().movedTo(task);
     }
 
     @Override

@@ -172,7 +172,7 @@ final class ResponsePath {
     private List<ClassifiedProvider> providersBroughtBy(Object outcome) {
         return outcome instanceof Throwable
                 ? findWritingProviders(outcome)
-                : chain.codeIn(new InspectedEntity(outcome));
+                : chain.codeIn(new InspectedEntity(outcome, negotiatedTypes(outcome)));
     }
 
     private Filtering classifyFiltering(Object outcome, List<ClassifiedProvider> writing) {
@@ -282,9 +282,9 @@ final class ResponsePath {
     }
 
     /** Returns the entity of a result. An exception has none, because only its mapper will create one. */
-    private static Optional<InspectedEntity> inspectEntity(Object outcome) {
+    private Optional<InspectedEntity> inspectEntity(Object outcome) {
         Object entity = outcome instanceof Throwable ? null : entity(outcome);
-        return Optional.ofNullable(entity).map(InspectedEntity::new);
+        return Optional.ofNullable(entity).map(present -> new InspectedEntity(present, negotiatedTypes(outcome)));
     }
 
     private List<ClassifiedProvider> findWritingProviders(Object outcome) {
@@ -311,9 +311,18 @@ final class ResponsePath {
     }
 
     private List<MediaType> types(Object outcome) {
-        MediaType named =
-                Quarkus.standardResponse(outcome) instanceof Response response ? response.getMediaType() : null;
-        return named == null ? pipeline.resource().producedTypes() : List.of(named);
+        return namedType(outcome).map(List::of).orElse(pipeline.resource().producedTypes());
+    }
+
+    /** Unlike {@link #types}, this method leaves out the content types that the current request does not prefer. */
+    private List<MediaType> negotiatedTypes(Object outcome) {
+        return namedType(outcome).map(List::of).orElseGet(() -> renderer.types().apply(StoredResponse.Entity.OBJECT));
+    }
+
+    private static Optional<MediaType> namedType(Object outcome) {
+        return Quarkus.standardResponse(outcome) instanceof Response response
+                ? Optional.ofNullable(response.getMediaType())
+                : Optional.empty();
     }
 
     /**

@@ -275,7 +275,9 @@ record ResultRenderer(
     }
 
     private Optional<StoredResponse> render(StoredResponse head, Source source, Optional<MediaType> named) {
-        boolean isInspected = hasFilter(Trait.INSPECTS_ENTITY) || isPreparedByFilter(source);
+        StoredResponse.Entity entity = StoredResponse.Entity.of(source.entity());
+        List<MediaType> candidates = named.map(List::of).orElseGet(() -> types.apply(entity));
+        boolean isInspected = hasFilter(Trait.INSPECTS_ENTITY) || isPreparedByFilter(source, candidates);
         boolean isFiltered = isInspected || hasFilter(Trait.REPLACES_ENTITY);
         // Store no response in the method's transaction if the filters need the entity as an object and a JSON view is
         // set on this thread. A replay would deserialize the entity for the filters, and then serialize it again
@@ -283,8 +285,6 @@ record ResultRenderer(
         if (isFiltered && !writing.orElseThrow().writer().views().current().isEmpty()) {
             return Optional.empty();
         }
-        StoredResponse.Entity entity = StoredResponse.Entity.of(source.entity());
-        List<MediaType> candidates = named.map(List::of).orElseGet(() -> types.apply(entity));
         Optional<StoredResponse> rendered = firstWritable(source, candidates).flatMap(type -> {
             MultivaluedMap<String, Object> headers = new MultivaluedHashMap<>();
             Optional<Bytes> written = writeBody(source, type, headers);
@@ -312,12 +312,12 @@ record ResultRenderer(
      * Returns whether a response filter and a serializer both use shared state, such as a thread-local. The filter may
      * then control what the serializer writes, so a replay must serialize the entity again after the filters.
      */
-    private boolean isPreparedByFilter(Source source) {
+    private boolean isPreparedByFilter(Source source, List<MediaType> candidates) {
         if (!hasFilter(Trait.READS_STATE)) {
             return false;
         }
         ProviderChain chain = writing.orElseThrow().chain();
-        return chain.writing(new InspectedEntity(source.entity()), List.of()).stream()
+        return chain.writing(new InspectedEntity(source.entity(), candidates), List.of()).stream()
                 .anyMatch(writer -> writer.has(Trait.READS_STATE));
     }
 

@@ -29,6 +29,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.StreamingOutput;
 
+import io.idempotent.jaxrs.internal.provider.Jaxb;
 import io.idempotent.spi.Bytes;
 import org.jspecify.annotations.Nullable;
 
@@ -279,6 +280,14 @@ public record StoredResponse(
                 && type.filter(named ->
                                 JSON_TYPE.matcher(withoutParameters(named)).matches())
                         .isPresent();
+    }
+
+    /** Returns whether the body is an object in a format that the runtime can read back. */
+    boolean isJsonOrXml() {
+        return isJson()
+                || (entity == Entity.OBJECT
+                        && type.filter(named -> Jaxb.isXml(MediaType.valueOf(named.text())))
+                                .isPresent());
     }
 
     Optional<String> tag() {

@@ -55,8 +55,8 @@ record WithheldWarning(RequestFacts facts, Duplicate.Finding finding) {
         if (facts.policy().storesResults()) {
             return "the result was not stored: see warning 323, unless the method has chosen how it is serialized";
         }
-        if (finding.sent().filter(sent -> !sent.isJson()).isPresent()) {
-            return "its body is a stream or has a format other than JSON, which cannot be rebuilt";
+        if (finding.sent().filter(sent -> !sent.isJsonOrXml()).isPresent()) {
+            return "its body is a stream or has a format other than JSON and XML, which cannot be rebuilt";
         }
         return facts.endpoint().chain().hasFilter(Trait.INSPECTS_ENTITY)
                 ? "a filter needs its entity, which cannot be deserialized"

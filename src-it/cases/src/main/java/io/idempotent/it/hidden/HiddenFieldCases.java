@@ -6,6 +6,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -24,7 +26,8 @@ public final class HiddenFieldCases {
     /** The classes that the application must list in {@code idempotent.http.repeatable-providers}. */
     public static final String REPEATABLE_PROVIDERS =
             Hirings.OfficePayslip.class.getName() + "," + Hiders.OfficeOnly.class.getName() + ","
-                    + Disturbances.DisturbingFilter.class.getName() + "," + Hiders.CommitPause.class.getName();
+                    + Disturbances.DisturbingFilter.class.getName() + "," + Hiders.CommitPause.class.getName() + ","
+                    + XmlPayslips.AdaptedForOffice.class.getName() + "," + XmlPayslips.OfficeMasking.class.getName();
 
     /** The application must set this to {@code CLAIMED}. The annotation would fail the tests that have no database. */
     public static final String CLAIM_SETTING = Hirings.HiringsByClaim.class.getName() + "/Idempotent/durability";
@@ -68,7 +71,16 @@ public final class HiddenFieldCases {
         DECLARED_FILTER("declared"),
         WRITER("written"),
         GETTER("payslip"),
-        MAPPER("thrown");
+        MAPPER("thrown"),
+        XML_ADAPTER("xml"),
+        /** The analysis does not see that this adapter reads the view. */
+        UNSEEN_XML_ADAPTER("xml"),
+        DECLARED_XML_ADAPTER("xml"),
+        XML_ADAPTER_OF_PACKAGE("xml"),
+        XML_ADAPTER_IN_LIST("xml"),
+        XML_ADAPTER_IN_ELEMENT("xml"),
+        XML_CALLBACK("xml"),
+        XML_GETTER("xml");
 
         private final String method;
 
@@ -77,7 +89,15 @@ public final class HiddenFieldCases {
         }
 
         boolean isDeclared() {
-            return this == DECLARED_FILTER || this == DECLARED_GETTER;
+            return this == DECLARED_FILTER || this == DECLARED_GETTER || this == DECLARED_XML_ADAPTER;
+        }
+
+        boolean writesXml() {
+            return method.equals("xml");
+        }
+
+        boolean needsResponse() {
+            return this == XML_ADAPTER_IN_LIST || this == XML_ADAPTER_IN_ELEMENT;
         }
 
         boolean addsHeader() {
@@ -127,29 +147,36 @@ public final class HiddenFieldCases {
             };
             return canBeStaged
                     && !(hider.isDeclared() && reason == Reason.METHOD)
+                    && !(hider.needsResponse() && result.equals("entity"))
                     && !(hider == Hider.MAPPER && key == Key.CLAIM);
         }
 
         /** Returns whether the commit stores all that a duplicate needs, because the response passes no provider. */
         boolean isCompleteAtCommit(Client client) {
             if (result.equals("entity")) {
-                return hider == Hider.DECLARED_GETTER;
+                return hider == Hider.DECLARED_GETTER || hider == Hider.DECLARED_XML_ADAPTER;
             }
             // Redis holds a reserved key until its Response is sent, but knows nothing of a claim.
-            boolean passesNoProvider = hider == Hider.GETTER || hider == Hider.DECLARED_GETTER;
+            boolean passesNoProvider = EnumSet.of(
+                            Hider.GETTER, Hider.DECLARED_GETTER, Hider.UNSEEN_XML_ADAPTER, Hider.DECLARED_XML_ADAPTER)
+                    .contains(hider);
             return passesNoProvider && key == Key.CLAIM && !client.hasResolver();
         }
 
         /** A key in a header belongs to its user. Without providers, its response is fixed for whoever has the key. */
         List<Asker> askers() {
-            return key == Key.HEADER && (!isAnonymous || hider == Hider.GETTER)
+            return key == Key.HEADER && (!isAnonymous || hider == Hider.GETTER || hider == Hider.UNSEEN_XML_ADAPTER)
                     ? List.of(Asker.SAME_CALLER)
                     : List.of(Asker.values());
         }
 
-        /** The application's own writer runs only for the response that is sent, so the record has no draft of a response. */
+        /**
+         * The application's own writer and a callback of JAXB run only for the response that is sent, so the record has
+         * no draft of a response.
+         */
         boolean canBeRebuilt() {
-            return hider != Hider.WRITER || (key != Key.HEADER && result.equals("entity"));
+            return (hider != Hider.WRITER && hider != Hider.XML_CALLBACK)
+                    || (key != Key.HEADER && result.equals("entity"));
         }
     }
 
@@ -163,8 +190,17 @@ public final class HiddenFieldCases {
         this.client = client;
     }
 
-    /** Returns every case for a step of 1, and a sample for a larger step. */
+    /** Returns every case that needs no JAXB for a step of 1, and a sample for a larger step. */
     public static List<Case> cases(int step) {
+        return cases(step, hider -> !hider.writesXml());
+    }
+
+    /** Returns every case that needs JAXB for a step of 1, and a sample for a larger step. */
+    public static List<Case> xmlCases(int step) {
+        return cases(step, Hider::writesXml);
+    }
+
+    private static List<Case> cases(int step, Predicate<Hider> isChosen) {
         List<Case> all = new ArrayList<>();
         for (Moment moment : Moment.values()) {
             for (Hider hider : Hider.values()) {
@@ -178,7 +214,7 @@ public final class HiddenFieldCases {
                 }
             }
         }
-        all.removeIf(one -> !one.isPossible());
+        all.removeIf(one -> !one.isPossible() || !isChosen.test(one.hider()));
         List<Case> sample = new ArrayList<>();
         for (int i = 0; i < all.size(); i += step) {
             sample.add(all.get(i));
@@ -230,6 +266,30 @@ public final class HiddenFieldCases {
         keys.forEach((one, key) ->
                 one.askers().forEach(asker -> responses.put(one + " " + asker, retry(one, asker, key))));
         return responses;
+    }
+
+    /**
+     * Returns a line for each duplicate that gets a hidden salary in XML if the node has died right after the commit.
+     * Only the analysis can prevent that, so the adapter that it misses is left out.
+     *
+     * @param saveRecord saves the newest record, and returns a task that restores it
+     */
+    public List<String> findXmlLeaksAfterCrash(Supplier<Runnable> saveRecord) {
+        Map<Case, String> keys = new LinkedHashMap<>();
+        for (Case one : xmlCases(1)) {
+            if (one.moment() == Moment.AFTER_COMMIT && one.hider() != Hider.UNSEEN_XML_ADAPTER) {
+                keys.put(one, stageCrash(one, saveRecord));
+            }
+        }
+        List<String> leaks = new ArrayList<>();
+        keys.forEach((one, key) -> {
+            Asker asker = one.reason() == Reason.METHOD ? Asker.SAME_CALLER : Asker.OUTSIDER;
+            String seen = retry(one, asker, key);
+            if (!seen.matches("(?s)20.*|" + GONE) || seen.contains(Hirings.SALARY)) {
+                leaks.add(one + ": " + asker + " got " + seen);
+            }
+        });
+        return leaks;
     }
 
     /** Sends a first request, undoes what is stored after its commit, and returns its key. */

@@ -10,11 +10,13 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 
 import io.idempotent.AnonymousAccess;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
+import io.idempotent.it.hidden.xml.Contract;
 
 /** Has the same methods for each type of key. If the reason in the path is {@code METHOD}, the method restricts the view. */
 @Produces("application/json")
@@ -69,6 +71,13 @@ public abstract class Hirings {
             view.hideAtTheEnd(employee);
         }
         return employee;
+    }
+
+    private <T> T restricted(T entity, String reason) {
+        if (reason.equals("METHOD")) {
+            view.restrict();
+        }
+        return entity;
     }
 
     @POST
@@ -186,6 +195,63 @@ public abstract class Hirings {
     @Path("thrown/response/{hider}/{reason}")
     public Response thrownResponse(@HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
         throw new Declined(hired(new Employee(), reason).getSalary());
+    }
+
+    @POST
+    @Path("xml/entity/XML_ADAPTER/{reason}")
+    @Produces(MediaType.APPLICATION_XML)
+    public XmlPayslips.Adapted adapted(@HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
+        return restricted(new XmlPayslips.Adapted(), reason);
+    }
+
+    @POST
+    @Path("xml/entity/UNSEEN_XML_ADAPTER/{reason}")
+    @Produces(MediaType.APPLICATION_XML)
+    public XmlPayslips.AdaptedUnseen adaptedUnseen(
+            @HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
+        return restricted(new XmlPayslips.AdaptedUnseen(), reason);
+    }
+
+    @POST
+    @Path("xml/entity/DECLARED_XML_ADAPTER/{reason}")
+    @Produces(MediaType.APPLICATION_XML)
+    public XmlPayslips.AdaptedForOffice adaptedForOffice(
+            @HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
+        return restricted(new XmlPayslips.AdaptedForOffice(), reason);
+    }
+
+    @POST
+    @Path("xml/entity/XML_ADAPTER_OF_PACKAGE/{reason}")
+    @Produces(MediaType.APPLICATION_XML)
+    public Contract contract(@HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
+        return restricted(XmlPayslips.createContract(), reason);
+    }
+
+    @POST
+    @Path("xml/entity/XML_CALLBACK/{reason}")
+    @Produces(MediaType.APPLICATION_XML)
+    public XmlPayslips.WithCallback withCallback(
+            @HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
+        return restricted(new XmlPayslips.WithCallback(), reason);
+    }
+
+    @POST
+    @Path("xml/entity/XML_GETTER/{reason}")
+    @Produces(MediaType.APPLICATION_XML)
+    public XmlPayslips.WithGetter withGetter(
+            @HeaderParam("Idempotency-Key") String id, @PathParam("reason") String reason) {
+        return restricted(new XmlPayslips.WithGetter(), reason);
+    }
+
+    @POST
+    @Path("xml/response/{hider}/{reason}")
+    @Produces(MediaType.APPLICATION_XML)
+    public Response xmlResponse(
+            @HeaderParam("Idempotency-Key") String id,
+            @PathParam("hider") String hider,
+            @PathParam("reason") String reason) {
+        Object payslip = XmlPayslips.create(hider);
+        return Response.status(201).entity(restricted(payslip, reason)).build();
     }
 
     /** Takes its key from the header. */

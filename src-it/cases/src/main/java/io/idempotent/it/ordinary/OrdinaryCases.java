@@ -68,8 +68,17 @@ public final class OrdinaryCases {
         this.log = log;
     }
 
-    /** Returns every case for a step of 1, and a sample for a larger step. */
+    /** Returns every case that needs no JAXB for a step of 1, and a sample for a larger step. */
     public static List<Case> cases(int step) {
+        return cases(step, one -> !one.kind().isXml());
+    }
+
+    /** Returns the cases that need JAXB, which cannot write the envelope's map. */
+    public static List<Case> xmlCases(int step) {
+        return cases(step, one -> one.kind().isXml() && one.filter() != Filter.ENVELOPE);
+    }
+
+    private static List<Case> cases(int step, Predicate<Case> isChosen) {
         List<Case> all = new ArrayList<>();
         for (Key key : Key.values()) {
             for (Filter filter : Filter.values()) {
@@ -84,6 +93,7 @@ public final class OrdinaryCases {
         }
         // An error releases a token, so that the corrected form can be sent with it.
         all.removeIf(one -> one.key() == Key.TOKEN && one.kind() == ResponseKind.CLIENT_ERROR);
+        all.removeIf(isChosen.negate());
         return IntStream.range(0, all.size())
                 .filter(i -> i % step == 0)
                 .mapToObj(all::get)

@@ -12,10 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import javax.xml.namespace.QName;
 
 import jakarta.ws.rs.core.GenericEntity;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
+import jakarta.xml.bind.JAXBElement;
+import jakarta.xml.bind.annotation.XmlElement;
+import jakarta.xml.bind.annotation.XmlRootElement;
 
 /** Lists the kinds of response that applications commonly return. Many of their classes cannot be deserialized. */
 public enum ResponseKind {
@@ -40,10 +44,21 @@ public enum ResponseKind {
     ARRAY,
     MAP_OF_STRINGS,
     MAP_OF_OBJECTS,
-    CLIENT_ERROR;
+    CLIENT_ERROR,
+    XML_BEAN,
+    XML_GENERATED_ID,
+    XML_LIST,
+    XML_EMPTY_LIST,
+    XML_ARRAY,
+    XML_ELEMENT;
+
+    /** Returns whether the response needs a runtime with JAXB. */
+    public boolean isXml() {
+        return name().startsWith("XML_");
+    }
 
     /** Returns a response with a new id, so that a second run of the method would show. */
-    Response create() {
+    public Response create() {
         Order order = Order.next();
         String id = order.id();
         Response.ResponseBuilder response = switch (this) {
@@ -73,8 +88,19 @@ public enum ResponseKind {
             case MAP_OF_STRINGS -> Response.ok(Map.of("id", id, "state", "paid"));
             case MAP_OF_OBJECTS -> Response.ok(new HashMap<>(Map.of("order", order, "count", 1)));
             case CLIENT_ERROR -> Response.status(422).entity(new Api<>(7, new View(order)));
+            case XML_BEAN -> Response.ok(new XmlBean());
+            case XML_GENERATED_ID -> Response.ok(new XmlTicket());
+            case XML_LIST -> Response.ok(new GenericEntity<List<XmlBean>>(List.of(new XmlBean(), new XmlBean())) {});
+            case XML_EMPTY_LIST ->
+                Response.created(URI.create("https://shop.example/" + id))
+                        .entity(new GenericEntity<List<XmlBean>>(List.of()) {});
+            case XML_ARRAY -> Response.ok(new XmlBean[] {new XmlBean()});
+            case XML_ELEMENT ->
+                Response.ok(
+                        new GenericEntity<JAXBElement<Bean>>(
+                                new JAXBElement<>(new QName("urn:shop", "order"), Bean.class, new Bean())) {});
         };
-        return response.build();
+        return (isXml() ? response.type("application/xml") : response).build();
     }
 
     public interface Item {}
@@ -102,6 +128,22 @@ public enum ResponseKind {
 
         public void setId(String id) {
             this.id = id;
+        }
+    }
+
+    @XmlRootElement
+    public static class XmlBean extends Bean {
+        public String article = "thé";
+    }
+
+    /** JAXB cannot set the property, so a deserialized ticket has a new id. */
+    @XmlRootElement
+    public static class XmlTicket {
+        private final String id = Order.next().id();
+
+        @XmlElement
+        public String getId() {
+            return id;
         }
     }
 

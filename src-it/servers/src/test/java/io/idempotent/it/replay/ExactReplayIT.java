@@ -14,6 +14,8 @@ import io.idempotent.it.hidden.HiddenFieldCases;
 import io.idempotent.it.hidden.Hiders;
 import io.idempotent.it.hidden.Hirings;
 import io.idempotent.it.hidden.SalaryView;
+import io.idempotent.it.hidden.XmlPayslips;
+import io.idempotent.it.hidden.xml.Contract;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.PayaraMicroServer;
@@ -46,7 +48,19 @@ public class ExactReplayIT {
     void payara() {
         assertNoBreach(
                 new PayaraMicroServer("Payara Micro 6 exact", "payara-micro", Jdk.from(17)),
-                Applications.scenariosWith("exact", Hirings.class, Hiders.class, SalaryView.class, Disturbances.class));
+                Applications.scenariosWith("exact", listHiringClasses()));
+    }
+
+    /** Returns the classes that an application needs for {@link HiddenFieldCases}. */
+    static Class<?>[] listHiringClasses() {
+        try {
+            Class<?> withAdapter = Class.forName(Contract.class.getPackageName() + ".package-info");
+            return new Class<?>[] {
+                Hirings.class, Hiders.class, SalaryView.class, Disturbances.class, XmlPayslips.class, Contract.class, withAdapter
+            };
+        } catch (ClassNotFoundException missing) {
+            throw new IllegalStateException(missing);
+        }
     }
 
     @Test

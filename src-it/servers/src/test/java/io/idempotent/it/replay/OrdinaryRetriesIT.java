@@ -8,13 +8,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import io.idempotent.it.archive.Applications;
-import io.idempotent.it.hidden.Disturbances;
 import io.idempotent.it.hidden.HiddenFieldCases;
-import io.idempotent.it.hidden.Hiders;
-import io.idempotent.it.hidden.Hirings;
-import io.idempotent.it.hidden.SalaryView;
 import io.idempotent.it.hidden.Wire;
 import io.idempotent.it.ordinary.OrdinaryCases;
 import io.idempotent.it.ordinary.OrdinaryCases.Sent;
@@ -44,16 +41,10 @@ class OrdinaryRetriesIT {
     /** The second deployment shares only the database with the first, as another node does. */
     @Test
     void payara() {
-        Class<?>[] classes = {
-            Purchases.class,
-            OrdinaryFilters.class,
-            ResponseKind.class,
-            XmlNotices.class,
-            Hirings.class,
-            Hiders.class,
-            SalaryView.class,
-            Disturbances.class
-        };
+        Class<?>[] classes = Stream.concat(
+                        Stream.of(Purchases.class, OrdinaryFilters.class, ResponseKind.class, XmlNotices.class),
+                        Stream.of(ExactReplayIT.listHiringClasses()))
+                .toArray(Class<?>[]::new);
         Deployment one = Applications.scenariosWith("retries", classes);
         Deployment other = Applications.scenariosWith("retries-other", classes);
         try (RedisProcess redis = RedisProcess.started();
@@ -66,6 +57,13 @@ class OrdinaryRetriesIT {
                     .flatMap(new OrdinaryCases(client(server, other), server::log)::breaches)
                     .isEmpty();
             assertThat(xmlNotice(client(server, one))).contains("<xml>").isEqualTo(xmlNotice(client(server, other)));
+            assertThat(OrdinaryCases.xmlCases(STEP))
+                    .map(new OrdinaryCases(client(server, one), server::log)::first)
+                    .flatMap(new OrdinaryCases(client(server, other), server::log)::breaches)
+                    .isEmpty();
+            assertThat(HiddenFieldCases.xmlCases(STEP))
+                    .flatMap(new HiddenFieldCases(client(server, one), DefaultsLevel.NEWEST)::breaches)
+                    .isEmpty();
         }
     }
 

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.internal.provider;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import javax.xml.transform.Source;
+
+import jakarta.ws.rs.core.MediaType;
+
+/**
+ * Knows which entities JAXB writes, and which of the application's code it runs that a JSON serializer does not. Its
+ * types are recognized by their names, because JAXB is optional.
+ */
+public final class Jaxb {
+    private static final String ELEMENT = "jakarta.xml.bind.JAXBElement";
+    private static final String ATTACHMENT = "jakarta.activation.DataHandler";
+    private static final String ANNOTATIONS = "jakarta.xml.bind.annotation.";
+
+    private static final Map<Class<?>, Boolean> HAS_CALLBACK = new ConcurrentHashMap<>();
+
+    private Jaxb() {}
+
+    public static boolean isXml(MediaType type) {
+        String subtype = type.getSubtype().toLowerCase(Locale.ROOT);
+        return subtype.equals("xml") || subtype.endsWith("+xml");
+    }
+
+    /**
+     * Returns whether an entity is one for JAXB, and is still the same after JAXB has written it. It may not be if it
+     * has a stream or an attachment, or a callback such as {@code beforeMarshal}, whose purpose is to change it.
+     */
+    public static boolean leavesWhole(Object entity) {
+        return streamRoots(entity).allMatch(root -> isBound(root.getClass()))
+                && !EntityGraph.isWrittenOnce(entity)
+                && !EntityGraph.contains(entity, Jaxb::mayBeConsumed)
+                && EntityGraph.classes(entity).stream().noneMatch(Jaxb::hasCallback);
+    }
+
+    private static Stream<?> streamRoots(Object entity) {
+        if (entity instanceof Collection<?> elements) {
+            return elements.stream().filter(Objects::nonNull);
+        }
+        return entity instanceof Object[] elements ? Stream.of(elements).filter(Objects::nonNull) : Stream.of(entity);
+    }
+
+    private static boolean isBound(Class<?> type) {
+        return isElement(type)
+                || CallGraph.supertypes(type).anyMatch(each -> has(each, "XmlRootElement") || has(each, "XmlType"));
+    }
+
+    private static boolean mayBeConsumed(Class<?> type) {
+        return Source.class.isAssignableFrom(type) || isSubclass(type, ATTACHMENT);
+    }
+
+    private static boolean hasCallback(Class<?> type) {
+        return HAS_CALLBACK.computeIfAbsent(type, any -> CallGraph.methods(any).anyMatch(Jaxb::isCallback));
+    }
+
+    static boolean isCallback(Method method) {
+        return method.getParameterCount() == 1 && method.getName().matches("(before|after)Marshal");
+    }
+
+    static boolean isElement(Class<?> type) {
+        return isSubclass(type, ELEMENT);
+    }
+
+    static boolean isTransient(Method method) {
+        return has(method, "XmlTransient");
+    }
+
+    /** Returns the adapters that the packages of a class and of its supertypes declare for the types of its properties. */
+    static Stream<Annotation> findAdaptersOfPackages(Class<?> type) {
+        return CallGraph.supertypes(type)
+                .flatMap(each -> Stream.ofNullable(each.getPackage()))
+                .distinct()
+                .flatMap(each -> Stream.of(each.getAnnotations()))
+                .flatMap(mark -> is(mark, "adapters.XmlJavaTypeAdapters")
+                        ? Stream.of((Annotation[]) read(mark, "value"))
+                        : Stream.of(mark))
+                .filter(mark -> is(mark, "adapters.XmlJavaTypeAdapter"))
+                .filter(adapter -> hasProperty(type, (Class<?>) read(adapter, "type")));
+    }
+
+    /** Also returns true for a property that has the given type as an element or a type argument. */
+    private static boolean hasProperty(Class<?> owner, Class<?> type) {
+        Stream<Type> ofMembers = Stream.concat(
+                EntityGraph.fields(owner).map(Field::getGenericType),
+                CallGraph.methods(owner)
+                        .filter(method -> !EntityGraph.isOfJdk(method.getDeclaringClass()))
+                        .map(Method::getGenericReturnType));
+        return ofMembers.anyMatch(member ->
+                member instanceof TypeVariable<?> || member.getTypeName().contains(type.getTypeName()));
+    }
+
+    private static boolean isSubclass(Class<?> type, String name) {
+        for (Class<?> each = type; each != null; each = each.getSuperclass()) {
+            if (each.getName().equals(name)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean has(AnnotatedElement place, String annotation) {
+        return Stream.of(place.getAnnotations()).anyMatch(mark -> is(mark, annotation));
+    }
+
+    private static boolean is(Annotation mark, String annotation) {
+        return mark.annotationType().getName().equals(ANNOTATIONS + annotation);
+    }
+
+    private static Object read(Annotation mark, String attribute) {
+        try {
+            return mark.annotationType().getMethod(attribute).invoke(mark);
+        } catch (ReflectiveOperationException absent) {
+            throw new TypeNotPresentException(mark.annotationType().getName(), absent);
+        }
+    }
+}
