@@ -38,9 +38,9 @@ public record ClassOutline(String name, String superclass, boolean isAnnotation,
         private static final int FIRST_CONSTANT = 10;
 
         /** A low estimate of a constant's average size, so that few bytes are decompressed in vain. */
-        private static final int BYTES_PER_CONSTANT = 14;
+        private static final int BYTES_PER_CONSTANT = 10;
 
-        private static final int SMALLEST_READ = 300;
+        private static final int SMALLEST_READ = 128;
         private static final byte[] OF_JDK = "Ljava/".getBytes(StandardCharsets.US_ASCII);
 
         private final int[] positions = new int[1 << Short.SIZE];
@@ -143,7 +143,7 @@ public record ClassOutline(String name, String superclass, boolean isAnnotation,
         }
 
         private int number(int position) {
-            return (bytes[position] & 0xff) << Byte.SIZE | (bytes[position + 1] & 0xff);
+            return ((bytes[position] & 0xff) << Byte.SIZE) | (bytes[position + 1] & 0xff);
         }
 
         private void fillTo(int end) throws IOException {

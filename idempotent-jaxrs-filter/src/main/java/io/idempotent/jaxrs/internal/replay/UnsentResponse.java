@@ -26,8 +26,8 @@ record UnsentResponse(RequestFacts facts) {
                 .toList();
         List<String> causes = new ArrayList<>();
         if (!ownWriters.isEmpty()) {
-            causes.add("The commit cannot store a body that your own MessageBodyWriter writes: " + listNames(ownWriters)
-                    + ". Return a string or bytes instead, or let the runtime write JSON or XML");
+            causes.add("The commit cannot store a stream, or a body that your own MessageBodyWriter writes: "
+                    + listNames(ownWriters) + ". Return a string or bytes instead, or let the runtime write JSON or XML");
         }
         // This call also logs warning 480, unless this node has done so.
         if (chain.isOpaque(opaque)) {
@@ -46,10 +46,13 @@ record UnsentResponse(RequestFacts facts) {
         if (!facts.policy().storesResults() && facts.endpoint().chain().hasFilter(Trait.INSPECTS_ENTITY)) {
             return "A filter needs its entity, which is a stream or cannot be deserialized";
         }
+        // A Response can name a content type that the request does not show.
+        boolean hasOwnWriter = facts.endpoint().chain().writers().anyMatch(this::preventsDraft);
         return "Its entity "
                 + (facts.policy().storesResults()
                         ? "cannot be read back from JSON"
                         : "is or contains a stream, has a JAXB callback")
+                + (hasOwnWriter ? ", needs your own MessageBodyWriter" : "")
                 + ", or has a getter, serializer, XmlAdapter or view that may depend on the method";
     }
 

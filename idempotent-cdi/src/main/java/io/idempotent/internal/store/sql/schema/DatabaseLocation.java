@@ -65,7 +65,7 @@ public record DatabaseLocation(String product, String url, String server, String
     /** Returns whether two datasources share their database. */
     public boolean isSameAs(DatabaseLocation other) {
         boolean isSameServer =
-                url.isEmpty() || other.url.isEmpty() ? server.equals(other.server) : url.equals(other.url);
+                (url.isEmpty() || other.url.isEmpty()) ? server.equals(other.server) : url.equals(other.url);
         return isSameServer && product.equals(other.product) && catalog.equals(other.catalog);
     }
 
