@@ -27,7 +27,8 @@ record UnsentResponse(RequestFacts facts) {
         List<String> causes = new ArrayList<>();
         if (!ownWriters.isEmpty()) {
             causes.add("The commit cannot store a stream, or a body that your own MessageBodyWriter writes: "
-                    + listNames(ownWriters) + ". Return a string or bytes instead, or let the runtime write JSON or XML");
+                    + listNames(ownWriters)
+                    + ". Return a string or bytes instead, or let the runtime write JSON or XML");
         }
         // This call also logs warning 480, unless this node has done so.
         if (chain.isOpaque(opaque)) {
