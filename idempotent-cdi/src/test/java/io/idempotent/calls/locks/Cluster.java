@@ -49,10 +49,12 @@ final class Cluster implements AutoCloseable {
         String url = database.newUrl() + (isolatesSnapshots ? "&sessionVariables=innodb_snapshot_isolation=ON" : "");
         for (int node = 0; node < 3; node++) {
             AgroalDataSource pool = newPool(url);
-            // A call reads the suppressed checks through its thread's class loader, which has the first node's settings.
-            nodes.add(node == 0
-                    ? Application.start(database, pool, settings(), Stock.class)
-                    : Application.startNode(database, pool, settings(), Stock.class));
+            // A call reads the suppressed checks through its thread's class loader, which has the first node's
+            // settings.
+            nodes.add(
+                    node == 0
+                            ? Application.start(database, pool, settings(), Stock.class)
+                            : Application.startNode(database, pool, settings(), Stock.class));
             openConnections(pool, node < 2 ? CONNECTIONS - 4 : 0);
         }
         nodes.get(0).execute(Stock.TABLE);

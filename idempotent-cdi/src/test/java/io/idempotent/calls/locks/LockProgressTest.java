@@ -11,7 +11,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
@@ -135,15 +134,19 @@ class LockProgressTest {
         String article = prepareKey(race);
         int before = cluster.thirdNode().readTotal(article);
         AtomicInteger inside = new AtomicInteger();
-        List<Optional<Integer>> results = runTogether(race, article, mayLockBeStale(race), () -> {},
+        List<Optional<Integer>> results = runTogether(
+                race,
+                article,
+                mayLockBeStale(race),
+                () -> {},
                 stock -> stock.await(article, () -> {
                     assertThat(inside.incrementAndGet()).as("callers inside").isOne();
                     int total = stock.readTotal(article) + 1;
-LockSupport.parkNanos(WORK.toNanos());
-// A conflict in the update can make the database roll back, and so release the lock at once.
-inside.decrementAndGet();
-stock.setTotal(article, total);
-return total;
+                    LockSupport.parkNanos(WORK.toNanos());
+                    // A conflict in the update can make the database roll back, and so release the lock at once.
+                    inside.decrementAndGet();
+                    stock.setTotal(article, total);
+                    return total;
                 }));
 
         List<Integer> totals = results.stream().flatMap(Optional::stream).toList();
@@ -169,8 +172,12 @@ return total;
         Caller<Integer> failing = pause.holds(() ->
                 call(first, isFirstJoined, stock -> stock.once(article, () -> pause.before(LockProgressTest::fail))));
 
-        List<Optional<Integer>> results =
-                runTogether(race, article, mayDuplicateBeStale(race), pause::release, stock -> stock.once(article, () -> stock.addOne(article)));
+        List<Optional<Integer>> results = runTogether(
+                race,
+                article,
+                mayDuplicateBeStale(race),
+                pause::release,
+                stock -> stock.once(article, () -> stock.addOne(article)));
 
         assertThatThrownBy(failing::get).isInstanceOf(IllegalStateException.class);
         List<Integer> totals = results.stream().flatMap(Optional::stream).toList();
@@ -322,8 +329,8 @@ return total;
      * Lets all callers take their first step, and then ask at once. Returns each caller's result, which is empty if it
      * was rightly rejected for a stale snapshot.
      */
-    private List<Optional<Integer>> runTogether(Race race, String article, boolean mayBeStale, Step whenAllAsk, Use<Integer> use)
-            throws Exception {
+    private List<Optional<Integer>> runTogether(
+            Race race, String article, boolean mayBeStale, Step whenAllAsk, Use<Integer> use) throws Exception {
         CountDownLatch ready = new CountDownLatch(race.callers());
         List<Caller<Integer>> callers = new ArrayList<>();
         for (int caller = 0; caller < race.callers(); caller++) {

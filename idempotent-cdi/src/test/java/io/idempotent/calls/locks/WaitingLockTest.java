@@ -109,7 +109,8 @@ class WaitingLockTest {
             busy.add(new Caller<>(() -> {
                 int runs = 0;
                 for (; goesOn.get(); runs++) {
-                    assertThat(isJoined ? stock.inTransaction(call) : call.call()).isPositive();
+                    assertThat(isJoined ? stock.inTransaction(call) : call.call())
+                            .isPositive();
                 }
                 return runs;
             }));

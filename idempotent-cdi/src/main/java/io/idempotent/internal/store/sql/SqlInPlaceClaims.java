@@ -124,9 +124,10 @@ final class SqlInPlaceClaims implements InPlaceClaims {
         long expiresAt = System.nanoTime() + retention.toNanos();
         knownRows.compute(
                 reservation.digest(),
-                (digest, known) -> known != null && known.exists() && known.row().id() == row.id()
-                        ? new KnownRow(row, known.expiresAt(), expiresAt)
-                        : new KnownRow(row, System.nanoTime(), expiresAt));
+                (digest, known) ->
+                        known != null && known.exists() && known.row().id() == row.id()
+                                ? new KnownRow(row, known.expiresAt(), expiresAt)
+                                : new KnownRow(row, System.nanoTime(), expiresAt));
     }
 
     /** Notes that the transaction of an attempt has committed. */

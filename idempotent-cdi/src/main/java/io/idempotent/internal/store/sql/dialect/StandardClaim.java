@@ -262,7 +262,8 @@ class StandardClaim {
             }
             StandardDialect.execute(session.connection(), "RELEASE SAVEPOINT " + SAVEPOINT);
         } catch (SQLException failure) {
-            // With autosave and cleanupSavepoints, PostgreSQL's driver can release the savepoint, and survives this error.
+            // With autosave and cleanupSavepoints, PostgreSQL's driver can release the savepoint, and survives this
+            // error.
             if (!NO_SUCH_SAVEPOINT.equals(failure.getSQLState())) {
                 throw failure;
             }
