@@ -27,7 +27,12 @@ final class Caller<T> {
 
     /** Returns once the library lets this call wait for its key, or the call has ended. */
     Caller<T> untilItWaits() {
-        Eventually.holds(TIMEOUT, () -> result.isDone() || isInWaiters());
+        return untilItIsIn("Waiters");
+    }
+
+    /** Returns once this call runs in the library's class of the given simple name, or has ended. */
+    Caller<T> untilItIsIn(String type) {
+        Eventually.holds(TIMEOUT, () -> result.isDone() || isIn(type));
         return this;
     }
 
@@ -35,9 +40,9 @@ final class Caller<T> {
         return result.isDone();
     }
 
-    private boolean isInWaiters() {
+    private boolean isIn(String type) {
         return Stream.of(thread.getStackTrace())
-                .anyMatch(frame -> frame.getClassName().endsWith(".Waiters"));
+                .anyMatch(frame -> frame.getClassName().endsWith("." + type));
     }
 
     /** Returns the call's result, or throws its exception. */

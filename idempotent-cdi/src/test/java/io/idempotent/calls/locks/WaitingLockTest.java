@@ -262,35 +262,62 @@ class WaitingLockTest {
     /** Each caller has its connection before any of them asks for a key, which its node may or may not know. */
     @Test
     void callersThatFillThePool_getTheirOwnLocks() throws Exception {
-        try (Cluster fresh = new Cluster(database, TransactionIsolation.UNDEFINED, Cluster.Setup.PLAIN)) {
-            Stock node = fresh.stock(0);
-            CountDownLatch connected = new CountDownLatch(Cluster.CONNECTIONS);
-            CountDownLatch locked = new CountDownLatch(Cluster.CONNECTIONS);
-            List<String> articles = new ArrayList<>();
-            for (int caller = 0; caller < Cluster.CONNECTIONS; caller++) {
-                articles.add(fresh.newArticle());
-                if (caller % 3 < 2) {
-                    Stock earlier = fresh.stock(caller % 3);
-                    String article = articles.get(caller);
-                    earlier.inTransaction(() -> earlier.await(article, () -> 0));
-                }
-            }
-            List<Caller<Integer>> callers = articles.stream()
-                    .map(article -> new Caller<>(() -> node.inTransaction(() -> {
-                        node.setTotal(article, 1);
-                        connected.countDown();
-                        Pause.await(connected);
-                        return node.await(article, () -> {
-                            locked.countDown();
-                            Pause.await(locked);
-                            return node.addOne(article);
-                        });
-                    })))
-                    .toList();
-
-            for (Caller<Integer> caller : callers) {
-                assertThat(caller.get()).isEqualTo(2);
+        Stock node = cluster.thirdNode();
+        CountDownLatch connected = new CountDownLatch(Cluster.CONNECTIONS);
+        CountDownLatch locked = new CountDownLatch(Cluster.CONNECTIONS);
+        List<String> articles = new ArrayList<>();
+        for (int caller = 0; caller < Cluster.CONNECTIONS; caller++) {
+            articles.add(cluster.newArticle());
+            if (caller % 3 < 2) {
+                Stock earlier = caller % 3 == 0 ? node : stock;
+                String article = articles.get(caller);
+                earlier.inTransaction(() -> earlier.await(article, () -> 0));
             }
         }
+        List<Caller<Integer>> callers = articles.stream()
+                .map(article -> new Caller<>(() -> node.inTransaction(() -> {
+                    node.setTotal(article, 1);
+                    connected.countDown();
+                    Pause.await(connected);
+                    return node.await(article, () -> {
+                        locked.countDown();
+                        Pause.await(locked);
+                        return node.addOne(article);
+                    });
+                })))
+                .toList();
+
+        for (Caller<Integer> caller : callers) {
+            assertThat(caller.get()).isEqualTo(2);
+        }
+    }
+
+    /** The first in line needs a connection for its reservation, and the callers behind it hold all of them. */
+    @Test
+    void callersThatFillThePool_passTheFirstInLine() throws Exception {
+        Stock node = cluster.thirdNode();
+        String article = usedArticle(node);
+        Pause connected = new Pause();
+        CountDownLatch poolIsFull = new CountDownLatch(Cluster.CONNECTIONS);
+        List<String> written = new ArrayList<>();
+        while (written.size() < Cluster.CONNECTIONS) {
+            written.add(cluster.newArticle());
+        }
+        List<Caller<Integer>> callers = new ArrayList<>();
+        for (String own : written) {
+            callers.add(new Caller<>(() -> node.inTransaction(() -> {
+                node.setTotal(own, 1);
+                poolIsFull.countDown();
+                return connected.before(() -> node.await(article, () -> node.addOne(article)));
+            })));
+        }
+        Pause.await(poolIsFull);
+        callers.add(new Caller<>(() -> node.await(article, () -> node.addOne(article))).untilItIsIn("SqlDatabase"));
+        connected.release();
+
+        for (Caller<Integer> caller : callers) {
+            caller.get();
+        }
+        assertThat(stock.readTotal(article)).isEqualTo(1 + callers.size());
     }
 }

@@ -31,8 +31,7 @@ final class CallRejections {
     private static final String STALE_SNAPSHOT_OF_LOCK =
             "another call has held this lock since the caller's transaction took its snapshot (REPEATABLE READ or"
                     + " SERIALIZABLE). The method could overwrite that call's changes, so it did not run, and the"
-                    + " transaction is rolled back. " + LockClaims.REMEDY + " (" + Message.LOCK_NEWER_THAN_SNAPSHOT.id()
-                    + ").";
+                    + " transaction is rolled back. ";
 
     private CallRejections() {}
 
@@ -86,12 +85,17 @@ final class CallRejections {
         return TransactionLostException.rolledBack(
                 call.operation().name(),
                 StaleSnapshotException.in(reply).isPresent()
-                        ? describeStaleSnapshot(call)
+                        ? describeStaleSnapshot(call, reply)
                         : "its key could not be claimed in the caller's transaction, which is rolled back. The method did not run.",
                 reply.cause().orElse(null));
     }
 
-    private static String describeStaleSnapshot(Call call) {
-        return call.definition().isLock() ? STALE_SNAPSHOT_OF_LOCK : STALE_SNAPSHOT;
+    private static String describeStaleSnapshot(Call call, Acquisition reply) {
+        if (!call.definition().isLock()) {
+            return STALE_SNAPSHOT;
+        }
+        return StaleSnapshotException.findChangedRow(reply).isPresent()
+                ? STALE_SNAPSHOT_OF_LOCK + LockClaims.REMEDY + " (" + Message.LOCK_NEWER_THAN_SNAPSHOT.id() + ")."
+                : STALE_SNAPSHOT_OF_LOCK + "Use READ COMMITTED, or REQUIRES_NEW on the method.";
     }
 }

@@ -17,6 +17,7 @@ import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.protocol.state.Transaction;
 import io.idempotent.internal.protocol.store.RecordWatch;
 import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
+import io.idempotent.internal.protocol.store.TransactionGuard;
 import io.idempotent.internal.value.outcome.OutcomeWithResponse;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
@@ -74,7 +75,7 @@ final class DuplicateWait {
         }
         boolean linesUp = definition.isLock()
                 || (isInTransaction && RecordWatch.of(call.operation().store()).isPresent());
-        if (!linesUp) {
+        if (!linesUp || mayBeKeyOfAnotherDatabase(call)) {
             return Place.None.INSTANCE;
         }
         Place place = lines.enter(call.digest(), definition.isLock());
@@ -83,6 +84,14 @@ final class DuplicateWait {
             return Place.None.INSTANCE;
         }
         return place;
+    }
+
+    /** Without a tenant in the digest, equal digests are different keys if the datasource routes by the thread. */
+    private static boolean mayBeKeyOfAnotherDatabase(Call call) {
+        return call.origin().tenant().isEmpty()
+                && TransactionGuard.of(call.operation().store())
+                        .filter(guard -> !guard.hasFixedRoute())
+                        .isPresent();
     }
 
     /** Reserves the key, and waits if the reply shows a call that is worth waiting for. Returns the last reply. */

@@ -150,7 +150,8 @@ final class Gate {
         boolean mayWait = entry != Entry.BATCH_ITEM || transaction.isEmpty();
         boolean claims =
                 joins && entry != Entry.RESERVING_CALL && call.operation().recordsInTransaction();
-        try (Place place = mayWait ? waiting.enterLine(call, transaction.isPresent()) : Place.None.INSTANCE) {
+        try (Place place =
+                mayWait && held.isEmpty() ? waiting.enterLine(call, transaction.isPresent()) : Place.None.INSTANCE) {
             Decision decision = DuplicateWait.retainOutcomeWhileWaiting(
                     call,
                     () -> claims

@@ -24,9 +24,10 @@ import io.idempotent.spi.Reservation;
  * hide that the lock is free, nor let the method overwrite what the previous holder has written. Thread-safe.
  */
 final class LockClaims {
-    /** The advice for every call whose snapshot is older than the commit of the lock's previous holder. */
-    static final String REMEDY = "Use READ COMMITTED, or take the lock before the transaction reads. On MySQL and"
-            + " MariaDB, you can also read the lock's data with FOR UPDATE, and suppress this check";
+    /** The advice for a call that the library, and not the database, has stopped because of its snapshot. */
+    static final String REMEDY =
+            "Use READ COMMITTED, or take the lock before the transaction reads. If the method reads"
+                    + " its data with FOR UPDATE, see docs/tasks/locks.md#what-the-work-reads";
 
     /** How often a call reads a key whose row other calls keep replacing. */
     private static final int ROUNDS = 3;
@@ -53,7 +54,7 @@ final class LockClaims {
 
     /**
      * Makes the first try of a lock that waits. It claims the key in place if the database can, and needs a second
-     * connection only for a row that this node does not know. If the pool has none, the ordinary claim decides.
+     * connection only for a row that this node does not know. If the pool has none, it reads in its own transaction.
      */
     Acquisition claimToWait(Call call, Owner owner, Supplier<Acquisition> ordinaryClaim) {
         RecordWatch watch = RecordWatch.of(call.operation().store()).orElse(null);
@@ -69,10 +70,10 @@ final class LockClaims {
                 break;
             }
             reply = seen.get() instanceof Sighting.Taken taken
-                    ? Optional.of(taken.reply()).filter(found -> !(found instanceof Acquisition.Refused))
+                    ? Optional.of(taken.reply())
                     : inPlace.claimSighted(seen.get(), wanted, Completion.FREE, ruleOf(call));
         }
-        return reply.orElseGet(() -> ignoreSnapshotIfSuppressed(call, wanted, ordinaryClaim.get()));
+        return reply.orElseGet(() -> inPlace.claimAfterReading(wanted, ruleOf(call)));
     }
 
     /** The ordinary claim cannot know that the check is suppressed, but it has already locked the row. */

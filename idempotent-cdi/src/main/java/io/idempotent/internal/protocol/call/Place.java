@@ -3,8 +3,10 @@
 package io.idempotent.internal.protocol.call;
 
 import java.time.Duration;
+import java.util.function.Supplier;
 
 import io.idempotent.internal.protocol.attempt.Attempt;
+import io.idempotent.spi.Acquisition;
 
 /** A call's place among the calls of this node that want the same key. Closing it leaves the line. */
 interface Place extends AutoCloseable {
@@ -18,11 +20,14 @@ interface Place extends AutoCloseable {
      */
     boolean mayAsk();
 
-    /** Returns whether the call should contact the store now. Calls in a line for a lock need not while it moves. */
+    /** Returns whether the call should contact the store now. It need not while it stands in a line that moves. */
     boolean shouldPoll();
 
-    /** Returns whether the call waits for a lock whose line has moved within the given time. */
-    boolean hasMovedWithin(Duration time);
+    /** Returns whether the call waits for a lock that has changed hands within the given time. */
+    boolean hasChangedHandsWithin(Duration time);
+
+    /** Runs one of the call's requests to the store. If that hangs, the next call in line may ask for the key. */
+    Acquisition contactStore(Supplier<Acquisition> request);
 
     /** Returns how long the call pauses before its next poll, given the pause of a duplicate that waits alone. */
     Duration choosePause(Duration usual);
@@ -53,8 +58,13 @@ interface Place extends AutoCloseable {
         }
 
         @Override
-        public boolean hasMovedWithin(Duration time) {
+        public boolean hasChangedHandsWithin(Duration time) {
             return false;
+        }
+
+        @Override
+        public Acquisition contactStore(Supplier<Acquisition> request) {
+            return request.get();
         }
 
         @Override

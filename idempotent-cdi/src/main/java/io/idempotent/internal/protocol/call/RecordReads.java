@@ -49,17 +49,21 @@ final class RecordReads {
 
     /** Runs a read that the caller can do without. Returns empty if it fails, or if it is not expected to be prompt. */
     Optional<Sighting> readPromptly(RecordWatch watch, Supplier<Optional<Sighting>> reading) {
-        long begin = System.nanoTime();
-        lateAt.values().removeIf(time -> begin - time > BACK_OFF.toNanos());
-        if (lateAt.containsKey(watch)) {
+        if (backsOff(watch)) {
             return Optional.empty();
         }
-        long deadline = begin + PROMPT.toNanos();
+        long deadline = System.nanoTime() + PROMPT.toNanos();
         Optional<Sighting> seen = readUntil(watch, reading, any -> deadline);
         if (System.nanoTime() - deadline >= 0 && seen.isEmpty()) {
             lateAt.put(watch, System.nanoTime());
         }
         return seen;
+    }
+
+    /** Returns whether a read has just been late, so that {@link #readPromptly} does not try. */
+    boolean backsOff(RecordWatch watch) {
+        lateAt.values().removeIf(time -> System.nanoTime() - time > BACK_OFF.toNanos());
+        return lateAt.containsKey(watch);
     }
 
     private Optional<Sighting> readUntil(

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -25,6 +26,7 @@ import io.idempotent.internal.protocol.store.UnknownEnd;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Owner;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets duplicates wait inside a transaction. Such a duplicate may hold a connection that the first call, or the renewal
@@ -40,15 +42,18 @@ final class TransactionWaiters {
 
     /**
      * The maximum number of duplicates that wait at once for a store without a database. The library cannot observe
-     * their pool, so the number is well below the size of any usual pool. Further callers of a lock wait only while that
-     * lock keeps changing hands, which shows that its holders get their connections.
+     * their pool, so the number is well below the size of any usual pool.
      */
     private static final int MAX_UNOBSERVED = 4;
+
+    /** This many further callers may wait for locks that keep changing hands, whose holders thus get connections. */
+    private static final int MAX_BEHIND_BUSY_LOCKS = 8;
 
     private final Waiters waiters;
     private final RecordReads reads;
     private final WaitingClaims waitingClaims;
     private final Semaphore unobserved = new Semaphore(MAX_UNOBSERVED);
+    private final Semaphore behindBusyLocks = new Semaphore(MAX_BEHIND_BUSY_LOCKS);
 
     /** The duplicates that wait for a store with a database, in the order of their arrival. */
     private final Deque<Wait> queue = new ConcurrentLinkedDeque<>();
@@ -103,10 +108,11 @@ final class TransactionWaiters {
     }
 
     private Acquisition awaitUnobserved(Call call, Transaction transaction, Turn turn, Acquisition first, Retry retry) {
-        AtomicBoolean hasPermit = new AtomicBoolean();
+        AtomicBoolean hasPermit = new AtomicBoolean(unobserved.tryAcquire());
+        boolean hasExtraPermit = !hasPermit.get() && call.definition().isLock() && behindBusyLocks.tryAcquire();
         BooleanSupplier mayWait = () -> {
             hasPermit.set(hasPermit.get() || unobserved.tryAcquire());
-            return hasPermit.get() || turn.place().hasMovedWithin(MAX_STALL.dividedBy(2));
+            return hasPermit.get() || (hasExtraPermit && turn.place().hasChangedHandsWithin(MAX_STALL.dividedBy(2)));
         };
         Supplier<Acquisition> ask = retry.claims() && WaitingClaims.appliesTo(call)
                 ? () -> waitingClaims.poll(call, retry)
@@ -126,6 +132,9 @@ final class TransactionWaiters {
         } finally {
             if (hasPermit.get()) {
                 unobserved.release();
+            }
+            if (hasExtraPermit) {
+                behindBusyLocks.release();
             }
         }
     }
@@ -148,7 +157,7 @@ final class TransactionWaiters {
                                 + " rows, use READ COMMITTED; otherwise suppress this warning");
     }
 
-    /** The wait of one duplicate. Only its own thread uses these methods. */
+    /** The wait of one duplicate. */
     private final class Wait {
         private final Call call;
         private final Transaction transaction;
@@ -156,11 +165,11 @@ final class TransactionWaiters {
         private final RecordWatch watch;
         private final Retry retry;
         private final long begin = System.nanoTime();
-        private boolean hasPolled;
-        private boolean hasCheckedLocks;
-        private boolean hadStaleSnapshot;
-        private boolean hasGivenUp;
-        private Optional<String> reasonToWarn = Optional.empty();
+        private final AtomicBoolean hasPolled = new AtomicBoolean();
+        private final AtomicBoolean hasCheckedLocks = new AtomicBoolean();
+        private final AtomicBoolean hadStaleSnapshot = new AtomicBoolean();
+        private final AtomicBoolean hasGivenUp = new AtomicBoolean();
+        private final AtomicReference<@Nullable String> reasonToWarn = new AtomicReference<>();
 
         Wait(Call call, Transaction transaction, Turn turn, RecordWatch watch, Retry retry) {
             this.call = call;
@@ -173,10 +182,10 @@ final class TransactionWaiters {
         Acquisition run(Acquisition first) {
             Acquisition last = mayGoOn() ? treatFirstStaleAsPending(pollUntilLimit(first)) : first;
             if (canOutwait(call, last)) {
-                reasonToWarn.ifPresent(reason -> warn(call, reason));
+                Optional.ofNullable(reasonToWarn.get()).ifPresent(reason -> warn(call, reason));
             }
             if (retry.claims()
-                    && hasPolled
+                    && hasPolled.get()
                     && last instanceof Acquisition.Succeeded
                     && transaction.isActive()
                     && !GuardedTransaction.checked(call, () -> watch.isCompletedInSnapshot(call.digest()))) {
@@ -196,26 +205,27 @@ final class TransactionWaiters {
         }
 
         private boolean mayGoOn() {
-            if (turn.hasAsked() && !hasCheckedLocks && transaction.isActive()) {
-                hasCheckedLocks = true;
+            if (turn.hasAsked() && !hasCheckedLocks.get() && transaction.isActive()) {
+                hasCheckedLocks.set(true);
                 giveUpIfBlockingFirstCall();
             }
-            return !hasGivenUp && transaction.isActive();
+            return !hasGivenUp.get() && transaction.isActive();
         }
 
-        /** A lock that is claimed in place has read no row, and so blocks nobody at any isolation level. */
+        /** A lock that is claimed in place has read no row, unless it had to do without a second connection. */
         private void giveUpIfBlockingFirstCall() {
-            boolean hasReadRow = retry.claims()
-                    && !(call.definition().isLock() && watch.inPlaceClaims().isPresent());
+            boolean isUnread =
+                    call.definition().isLock() && watch.inPlaceClaims().isPresent() && !reads.backsOff(watch);
+            boolean hasReadRow = retry.claims() && !isUnread;
             if (hasReadRow && GuardedTransaction.checked(call, watch::blocksFirstCall)) {
-                hasGivenUp = true;
-                reasonToWarn = Optional.of(
+                hasGivenUp.set(true);
+                reasonToWarn.set(
                         "at SERIALIZABLE this database lets its transaction block the first call. Use READ COMMITTED");
             }
         }
 
         private Acquisition poll() {
-            hasPolled = true;
+            hasPolled.set(true);
             // Transactions that replace the same row at once can block each other, so they take turns.
             boolean mayAsk = turn.place().mayAsk();
             Optional<Sighting> seen = readOrGiveUp(
@@ -228,7 +238,8 @@ final class TransactionWaiters {
             if (seen.get() instanceof Sighting.Taken taken && !(taken.reply() instanceof Acquisition.Refused)) {
                 return taken.reply();
             }
-            return mayAsk ? retry.ask().apply(seen) : UnknownEnd.IN_PROGRESS;
+            // A call that is about to be rejected, for example for another payload, need not wait for its turn.
+            return mayAsk || seen.get() instanceof Sighting.Taken ? retry.ask().apply(seen) : UnknownEnd.IN_PROGRESS;
         }
 
         private Optional<Sighting> readOrGiveUp(Supplier<Optional<Sighting>> reading) {
@@ -236,9 +247,9 @@ final class TransactionWaiters {
             Duration left = call.definition().waitLimit().plus(LAST_READ).minusNanos(System.nanoTime() - begin);
             boolean endsAtLimit = left.compareTo(stall) < 0;
             Optional<Sighting> seen = reads.read(watch, reading, endsAtLimit ? left : stall);
-            hasGivenUp = seen.isEmpty();
-            if (hasGivenUp && !endsAtLimit && !Thread.currentThread().isInterrupted()) {
-                reasonToWarn = Optional.of(
+            hasGivenUp.set(seen.isEmpty());
+            if (hasGivenUp.get() && !endsAtLimit && !Thread.currentThread().isInterrupted()) {
+                reasonToWarn.set(
                         "the pool had no free connection in time, or the database failed. The first call may need a connection, so enlarge the pool");
             }
             return seen;
@@ -249,10 +260,10 @@ final class TransactionWaiters {
          * the snapshot. A second such reply stands, because that poll has then found no result to replay.
          */
         private Acquisition treatFirstStaleAsPending(Acquisition reply) {
-            if (hadStaleSnapshot || !hidesResult(call, reply)) {
+            if (hadStaleSnapshot.get() || !hidesResult(call, reply)) {
                 return reply;
             }
-            hadStaleSnapshot = true;
+            hadStaleSnapshot.set(true);
             return UnknownEnd.IN_PROGRESS;
         }
 

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol.call;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import io.idempotent.internal.protocol.store.UnknownEnd;
@@ -9,12 +10,12 @@ import io.idempotent.spi.Acquisition;
 
 /**
  * Makes a call's first try for its key, which is put off until the call's turn has come. A call that gives up earlier
- * still tries once, so that a line alone never rejects a call. Only the calling thread uses an instance.
+ * still tries once, so that a line alone never rejects a call.
  */
 final class Turn {
     private final Place place;
     private final Supplier<Acquisition> firstTry;
-    private boolean hasAsked;
+    private final AtomicBoolean hasAsked = new AtomicBoolean();
 
     Turn(Place place, Supplier<Acquisition> firstTry) {
         this.place = place;
@@ -26,7 +27,7 @@ final class Turn {
     }
 
     boolean hasAsked() {
-        return hasAsked;
+        return hasAsked.get();
     }
 
     /** Returns the store's reply if it is the call's turn, and otherwise "in progress". */
@@ -39,7 +40,7 @@ final class Turn {
         if (!place.shouldPoll()) {
             return UnknownEnd.IN_PROGRESS;
         }
-        return !hasAsked && place.isTurn() ? ask() : poll.get();
+        return !hasAsked() && place.isTurn() ? ask() : place.contactStore(poll);
     }
 
     /** Does the same for a poll that always asks for the key, which only the first in line may do. */
@@ -49,11 +50,11 @@ final class Turn {
 
     /** Returns the reply with which a call stops waiting, given its last one. */
     Acquisition giveUp(Acquisition last) {
-        return last instanceof Acquisition.InProgress && !hasAsked ? ask() : last;
+        return last instanceof Acquisition.InProgress && !hasAsked() ? ask() : last;
     }
 
     private Acquisition ask() {
-        hasAsked = true;
-        return firstTry.get();
+        hasAsked.set(true);
+        return place.contactStore(firstTry);
     }
 }

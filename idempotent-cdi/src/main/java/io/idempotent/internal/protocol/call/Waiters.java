@@ -24,27 +24,27 @@ public final class Waiters {
     static final Duration LONGEST_PAUSE = Duration.ofMillis(200);
 
     private final int most;
-    private final Semaphore places;
+    private final Semaphore permits;
     private final Consumer<Duration> pause;
     private final LongSupplier ticker;
 
     /**
      * Creates an instance with no waiting calls.
      *
-     * @param places how many calls may wait at once; not negative
+     * @param most how many calls may wait at once; not negative
      * @param pause sleeps for about the given time; returns early on an interrupt, and leaves the interrupt flag set
      * @param ticker the clock that measures the time limits, in nanoseconds
      */
-    public Waiters(int places, Consumer<Duration> pause, LongSupplier ticker) {
-        this.most = places;
-        this.places = new Semaphore(places);
+    public Waiters(int most, Consumer<Duration> pause, LongSupplier ticker) {
+        this.most = most;
+        this.permits = new Semaphore(most);
         this.pause = pause;
         this.ticker = ticker;
     }
 
     /** Returns the number of calls that are waiting now. */
     public int present() {
-        return most - places.availablePermits();
+        return most - permits.availablePermits();
     }
 
     /**
@@ -58,7 +58,7 @@ public final class Waiters {
             Acquisition first,
             Supplier<Acquisition> again,
             BooleanSupplier goesOn) {
-        if (!places.tryAcquire()) {
+        if (!permits.tryAcquire()) {
             Acquisition last = turn.giveUp(first);
             if (!limit.isZero() && last instanceof Acquisition.InProgress) {
                 warnings.once(
@@ -74,7 +74,7 @@ public final class Waiters {
         try {
             return poll(ticker.getAsLong() + limit.toNanos(), turn, first, again, goesOn);
         } finally {
-            places.release();
+            permits.release();
         }
     }
 

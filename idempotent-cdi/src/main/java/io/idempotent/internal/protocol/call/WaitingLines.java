@@ -7,12 +7,15 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 import io.idempotent.internal.protocol.attempt.Attempt;
 import io.idempotent.internal.protocol.state.AttemptState;
+import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Lines up this node's calls that wait for one key, in the order of their arrival. Only the first of them asks the store
  * for the key, because transactions that ask at once can block each other. A line decides only who asks next; the store
  * alone decides who runs. Thread-safe.
+ *
+ * <p>A call whose request hangs loses its precedence, because it may wait for a connection that the calls behind it hold.
  *
  * <p>When a call of this node ends, the first in line is woken at once. Other nodes learn of a free lock only by polling,
  * so they would hardly ever get a busy one. A node that has had a lock for a {@link #SLICE} therefore leaves it free for
@@ -36,6 +41,15 @@ final class WaitingLines {
 
     /** The time that a poll from another node takes, beyond its pause. */
     private static final long POLL_TIME = Duration.ofMillis(1).toNanos();
+
+    /** A request that takes this long counts as hanging. */
+    private static final long HANG = Duration.ofMillis(300).toNanos();
+
+    /**
+     * After a line has stood still for this time, all its calls poll, and so notice an exhausted pool. It is longer than
+     * {@link #HANG}, so that a call first tries to pass a call that hangs.
+     */
+    private static final long STALL = Duration.ofMillis(400).toNanos();
 
     private final LongSupplier ticker;
 
@@ -65,6 +79,7 @@ final class WaitingLines {
             Line line = lines.get(attempt.call().digest());
             if (line != null && attempt.equals(line.holder)) {
                 line.holder = null;
+                line.changedHandsAt = ticker.getAsLong();
                 line.yieldIfSliceIsOver();
                 line.moveUp();
             }
@@ -82,6 +97,7 @@ final class WaitingLines {
         private final Deque<Waiter> waiters = new ArrayDeque<>();
         private @Nullable Attempt holder;
         private long movedAt = ticker.getAsLong();
+        private long changedHandsAt = movedAt;
         private long yieldsUntil = movedAt;
         private OptionalLong sliceStart = OptionalLong.empty();
 
@@ -105,12 +121,14 @@ final class WaitingLines {
             if (holder != null) {
                 return;
             }
-            Waiter first = waiters.peek();
-            if (first == null) {
+            if (waiters.isEmpty()) {
                 lines.remove(key);
-            } else {
-                first.wake();
             }
+            findFirst().ifPresent(Waiter::wake);
+        }
+
+        Optional<Waiter> findFirst() {
+            return waiters.stream().filter(waiter -> !waiter.hangs()).findFirst();
         }
 
         long yieldLeft() {
@@ -134,6 +152,11 @@ final class WaitingLines {
         /** The thread may be parked for another reason when it is woken, so the next pause must learn of that. */
         private boolean isWoken;
 
+        /** A call that has asked goes on asking, because its transaction may hold a lock that all others need. */
+        private boolean hasBeenFirst;
+
+        private OptionalLong requestStart = OptionalLong.empty();
+
         Waiter(Line line) {
             this.line = line;
         }
@@ -144,7 +167,26 @@ final class WaitingLines {
         }
 
         private boolean isFirst() {
-            return equals(line.waiters.peek());
+            return hasBeenFirst || line.findFirst().filter(this::equals).isPresent();
+        }
+
+        private boolean hangs() {
+            return requestStart.isPresent() && ticker.getAsLong() - requestStart.getAsLong() >= HANG;
+        }
+
+        @Override
+        public Acquisition contactStore(Supplier<Acquisition> request) {
+            synchronized (lines) {
+                hasBeenFirst |= mayAsk();
+                requestStart = OptionalLong.of(ticker.getAsLong());
+            }
+            try {
+                return request.get();
+            } finally {
+                synchronized (lines) {
+                    requestStart = OptionalLong.empty();
+                }
+            }
         }
 
         @Override
@@ -165,14 +207,14 @@ final class WaitingLines {
         public boolean shouldPoll() {
             synchronized (lines) {
                 isWoken = false;
-                return !line.isLock || isTurn() || line.standstill() >= LONGEST_PAUSE;
+                return isTurn() || line.standstill() >= STALL;
             }
         }
 
         @Override
-        public boolean hasMovedWithin(Duration time) {
+        public boolean hasChangedHandsWithin(Duration time) {
             synchronized (lines) {
-                return line.isLock && line.standstill() < time.toNanos();
+                return line.isLock && ticker.getAsLong() - line.changedHandsAt < time.toNanos();
             }
         }
 
@@ -191,6 +233,7 @@ final class WaitingLines {
         public void handTo(Attempt attempt) {
             synchronized (lines) {
                 line.holder = attempt;
+                line.changedHandsAt = ticker.getAsLong();
                 line.sliceStart = OptionalLong.of(line.sliceStart.orElseGet(ticker));
             }
         }
@@ -200,7 +243,7 @@ final class WaitingLines {
             synchronized (lines) {
                 boolean wasFirst = isFirst();
                 line.waiters.remove(this);
-                if (wasFirst) {
+                if (wasFirst || line.waiters.isEmpty()) {
                     line.moveUp();
                 }
             }

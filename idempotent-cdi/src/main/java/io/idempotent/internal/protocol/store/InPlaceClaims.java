@@ -42,6 +42,12 @@ public interface InPlaceClaims {
     /** Claims the key of a lock by what this node remembers: it takes a prepared row, or else inserts one. */
     Optional<Acquisition> claimLock(Reservation reservation, SnapshotRule rule);
 
+    /**
+     * Claims the key of a lock without a second connection. It reads the row in the caller's transaction, which begins
+     * the snapshot, so this is the last resort.
+     */
+    Acquisition claimAfterReading(Reservation reservation, SnapshotRule rule);
+
     /** Claims a key that has just been seen to be free. */
     Optional<Acquisition> claimSighted(Sighting seen, Reservation reservation, Completion presumed, SnapshotRule rule);
 }

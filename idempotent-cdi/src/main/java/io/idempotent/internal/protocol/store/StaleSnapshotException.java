@@ -16,13 +16,13 @@ public final class StaleSnapshotException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final boolean leavesTransactionUsable;
-    private final transient @Nullable OldRow lockedRow;
+    private final transient @Nullable OldRow changedRow;
 
     private StaleSnapshotException(
-            String message, @Nullable Throwable cause, boolean leavesTransactionUsable, @Nullable OldRow lockedRow) {
+            String message, @Nullable Throwable cause, boolean leavesTransactionUsable, @Nullable OldRow changedRow) {
         super(message, cause);
         this.leavesTransactionUsable = leavesTransactionUsable;
-        this.lockedRow = lockedRow;
+        this.changedRow = changedRow;
     }
 
     /** Returns the reply for a claim whose insert was rejected as a duplicate of a row that it cannot read. */
@@ -36,9 +36,9 @@ public final class StaleSnapshotException extends RuntimeException {
     }
 
     /** Returns the reply for the claim of a lock whose row the transaction's snapshot shows in an older state. */
-    public static Acquisition ofChangedRow(OldRow locked) {
+    public static Acquisition ofChangedRow(OldRow row) {
         return Acquisition.unavailable(new StaleSnapshotException(
-                "Another call has held this lock since this transaction took its snapshot", null, true, locked));
+                "Another call has held this lock since this transaction took its snapshot", null, true, row));
     }
 
     /** Returns the reply for a claim at which the database has aborted the transaction. */
@@ -61,7 +61,7 @@ public final class StaleSnapshotException extends RuntimeException {
 
     /** Returns the row if the reply reports that a lock is free, and only the snapshot keeps the call from running. */
     public static Optional<OldRow> findChangedRow(Acquisition reply) {
-        return in(reply).map(stale -> stale.lockedRow);
+        return in(reply).map(stale -> stale.changedRow);
     }
 
     /** Returns whether the reply reports a stale snapshot, and the caller's transaction can still commit. */

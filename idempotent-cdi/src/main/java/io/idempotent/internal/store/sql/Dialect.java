@@ -253,9 +253,9 @@ public interface Dialect {
         return Optional.empty();
     }
 
-    /** Returns whether a locking read can skip a locked row instead of waiting for it. */
-    default boolean skipsLockedRows() {
-        return true;
+    /** Returns a query that finds a row only if it can lock it at once, or empty if the database would wait instead. */
+    default Optional<Sql> lockTest() {
+        return Optional.of(SqlStatement.LOCK_AS_READ);
     }
 
     /**

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import io.idempotent.Recovery;
 import io.idempotent.internal.protocol.store.ChildKeyUse;
+import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
 import io.idempotent.internal.protocol.store.RetentionMargin;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
@@ -247,6 +248,11 @@ public record Row(
             session.update(SqlStatement.DROP_EXPIRED_LEASE, row);
         }
         return session.update(statement, row) == 1;
+    }
+
+    /** Identifies this row to a claim that takes it over. */
+    public OldRow asOldRow() {
+        return new OldRow(fence.row(), owner);
     }
 
     /**

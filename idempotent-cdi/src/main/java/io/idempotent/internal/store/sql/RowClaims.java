@@ -19,6 +19,9 @@ public interface RowClaims {
     /** Locks and updates a free row in the caller's transaction, without waiting. Returns empty if the row is gone. */
     Optional<Acquisition> takeOver(Session session, Claim claim, OldRow row, SnapshotRule rule) throws SQLException;
 
+    /** Reads a key's row in the caller's transaction, and waits as briefly as possible if that read takes a lock. */
+    Optional<Row> readInSnapshot(Session session, Digest digest) throws SQLException;
+
     /** Retires a free row in one of the library's own transactions. Returns false if it is locked or has changed. */
     boolean retire(Session session, Row row) throws SQLException;
 

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql;
 
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -89,17 +90,31 @@ final class SqlInPlaceClaims implements InPlaceClaims {
     }
 
     @Override
-    @SuppressWarnings("try") // the resource is only there to be closed
+    public Acquisition claimAfterReading(Reservation reservation, SnapshotRule rule) {
+        Optional<Acquisition> reply = claim(reservation, Completion.FREE, (session, claim) -> {
+            Optional<Row> row = statements.readInSnapshot(session, reservation.digest());
+            return row.isPresent() && !row.get().canBeTakenOver()
+                    ? Optional.of(row.get().replyTo(reservation))
+                    : takeOverOrInsert(session, claim, row.map(Row::asOldRow), rule);
+        });
+        return reply.orElse(UnknownEnd.IN_PROGRESS);
+    }
+
+    @Override
     public Optional<Acquisition> claimSighted(
             Sighting seen, Reservation reservation, Completion presumed, SnapshotRule rule) {
-        return claim(reservation, presumed, (session, claim) -> {
-            if (seen.oldRow().isEmpty()) {
-                return statements.insertRetired(session, claim);
-            }
-            try (Undo setting = statements.allowNewerRows(session)) {
-                return statements.takeOver(session, claim, seen.oldRow().get(), rule);
-            }
-        });
+        return claim(reservation, presumed, (session, claim) -> takeOverOrInsert(session, claim, seen.oldRow(), rule));
+    }
+
+    @SuppressWarnings("try") // the resource is only there to be closed
+    private Optional<Acquisition> takeOverOrInsert(
+            Session session, Claim claim, Optional<OldRow> row, SnapshotRule rule) throws SQLException {
+        if (row.isEmpty()) {
+            return statements.insertRetired(session, claim);
+        }
+        try (Undo setting = statements.allowNewerRows(session)) {
+            return statements.takeOver(session, claim, row.get(), rule);
+        }
     }
 
     private Optional<Acquisition> claim(Reservation reservation, Completion presumed, SqlStore.ClaimStep step) {

@@ -12,6 +12,7 @@ import io.idempotent.internal.protocol.store.TransactionGuard.Written;
 import io.idempotent.internal.protocol.store.UnknownEnd;
 import io.idempotent.internal.store.sql.Row.State;
 import io.idempotent.internal.store.sql.statement.Parameters;
+import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
@@ -35,7 +36,8 @@ record SqlRecordWatch(SqlStore store) implements RecordWatch {
 
     @Override
     public boolean canProbe() {
-        return store.database().dialect().skipsLockedRows() && store.database().hasFixedRoute();
+        return store.database().dialect().lockTest().isPresent()
+                && store.database().hasFixedRoute();
     }
 
     @Override
@@ -44,10 +46,10 @@ record SqlRecordWatch(SqlStore store) implements RecordWatch {
     }
 
     boolean isUnlocked(Row row, Digest digest) throws Exception {
+        Sql query = store.database().dialect().lockTest().orElseThrow();
         Parameters values = row.asRead().and("digest", digest);
         return store.database()
-                .read(session -> session.first(SqlStatement.LOCK_AS_READ, found -> true, values)
-                        .isPresent());
+                .read(session -> session.first(query, found -> true, values).isPresent());
     }
 
     Optional<Sighting> read(Reservation reservation, RowTest test) {
@@ -69,7 +71,7 @@ record SqlRecordWatch(SqlStore store) implements RecordWatch {
         if (!test.isFree(row)) {
             return new Sighting.Taken(UnknownEnd.IN_PROGRESS);
         }
-        OldRow old = new OldRow(row.fence().row(), row.owner());
+        OldRow old = row.asOldRow();
         return row.state().isReleased()
                 ? new Sighting.Released(old, row.state().committed())
                 : new Sighting.Free(Optional.of(old));

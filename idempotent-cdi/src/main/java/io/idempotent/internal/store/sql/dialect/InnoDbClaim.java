@@ -80,7 +80,7 @@ class InnoDbClaim extends StandardClaim {
     @Override
     Optional<Acquisition> claimInPlace(Row row, Discard discard) throws SQLException {
         InnoDbTakeover takeover = new InnoDbTakeover(dialect, session, claim);
-        OldRow old = new OldRow(row.fence().row(), row.owner());
+        OldRow old = row.asOldRow();
         if (discard == Discard.TIMED_OUT && row.state() != State.IN_PROGRESS) {
             return takeover.run(old, new SnapshotRule.Ignore());
         }

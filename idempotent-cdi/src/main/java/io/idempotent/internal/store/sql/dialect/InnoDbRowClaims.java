@@ -85,6 +85,14 @@ final class InnoDbRowClaims implements RowClaims {
     }
 
     @Override
+    @SuppressWarnings("try") // the resource is only there to be closed
+    public Optional<Row> readInSnapshot(Session session, Digest digest) throws SQLException {
+        try (Undo lockWaits = dialect.disableLockWaits(session.connection())) {
+            return dialect.read(session, digest);
+        }
+    }
+
+    @Override
     public boolean retire(Session session, Row row) throws SQLException {
         return session.first(SqlStatement.LOCK_AS_READ, found -> true, row.asRead())
                         .isPresent()

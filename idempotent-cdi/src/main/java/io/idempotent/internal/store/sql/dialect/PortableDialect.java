@@ -382,7 +382,7 @@ final class PortableDialect extends StandardDialect {
     }
 
     @Override
-    public boolean skipsLockedRows() {
-        return false;
+    public Optional<Sql> lockTest() {
+        return Optional.empty();
     }
 }
