@@ -57,7 +57,12 @@ final class StartupPart implements Part {
         setting.report()
                 .publishedTable(
                         String.format(Locale.ROOT, "A WAR with %,d classes in %d jars", JARS * CLASSES_PER_JAR, JARS),
-                        List.of("startup", "CPU time", "compared with " + RELEASE, "allocated", "compared with " + RELEASE),
+                        List.of(
+                                "startup",
+                                "CPU time",
+                                "compared with " + RELEASE,
+                                "allocated",
+                                "compared with " + RELEASE),
                         List.of(
                                 compare("without OpenAPI", current, earlier, Run::deployment),
                                 compare("with OpenAPI", current, earlier, Run::withOpenApi)));
@@ -69,9 +74,15 @@ final class StartupPart implements Part {
         return List.of(
                 title,
                 String.format(Locale.ROOT, "%.1f s", nanos / 1e9),
-                String.format(Locale.ROOT, "%.2f", nanos / median(earlier, run -> part.apply(run).nanos())),
+                String.format(
+                        Locale.ROOT,
+                        "%.2f",
+                        nanos / median(earlier, run -> part.apply(run).nanos())),
                 String.format(Locale.ROOT, "%.0f MB", bytes / 1e6),
-                String.format(Locale.ROOT, "%.2f", bytes / median(earlier, run -> part.apply(run).bytes())));
+                String.format(
+                        Locale.ROOT,
+                        "%.2f",
+                        bytes / median(earlier, run -> part.apply(run).bytes())));
     }
 
     private static double median(List<Run> runs, ToLongFunction<Run> figure) {
@@ -121,7 +132,8 @@ final class StartupPart implements Part {
     }
 
     private static List<Path> listClassesOfJdk() throws IOException {
-        try (Stream<Path> files = Files.walk(FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules"))) {
+        try (Stream<Path> files =
+                Files.walk(FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules"))) {
             return files.filter(file -> file.toString().endsWith(".class") && !file.endsWith("module-info.class"))
                     .sorted()
                     .toList();

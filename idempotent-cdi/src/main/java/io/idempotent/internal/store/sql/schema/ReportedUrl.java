@@ -8,7 +8,7 @@ import java.sql.SQLException;
 /** Reads the part of a connection's URL by which two connections can be compared. */
 final class ReportedUrl {
     /**
-     * Marks a URL that MySQL's driver has made up. For a replication URL, it reports such a URL instead, which has no
+     * Marks a URL that a driver has made up. For a replication URL, it reports such a URL instead, which has no
      * host, and has the time at which the connection was opened.
      */
     private static final String GENERATED = "**internally_generated**";
