@@ -158,7 +158,13 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
 
     /** Payara and GlassFish mark the transaction after a failed callback, and still run the interposed callbacks. */
     private boolean hasFailed() {
-        return registry.getTransactionStatus() == Status.STATUS_MARKED_ROLLBACK;
+        try {
+            return registry.getTransactionStatus() == Status.STATUS_MARKED_ROLLBACK;
+        } catch (RuntimeException undeployed) {
+            // WildFly's registry is a bean, which fails after an undeployment. WildFly runs no callback after a failed
+            // one, so nothing has failed yet.
+            return false;
+        }
     }
 
     @Override
@@ -166,8 +172,9 @@ public record JtaTransaction(TransactionSynchronizationRegistry registry, Object
         beforeCommit(() -> {
             try {
                 beforeCommit(step);
-            } catch (IllegalStateException tooLate) {
-                // The transaction manager accepts no further callback, so this is the last moment for the step.
+            } catch (RuntimeException tooLate) {
+                // The transaction manager accepts no further callback, or the registry has been undeployed. So this is
+                // the last moment for the step.
                 step.run();
             }
         });

@@ -2,17 +2,21 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.tx;
 
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
+import jakarta.enterprise.context.ContextNotActiveException;
 import jakarta.transaction.RollbackException;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 
 import io.idempotent.internal.protocol.state.Transaction;
 import io.idempotent.internal.protocol.state.Transaction.End;
@@ -21,6 +25,8 @@ import io.idempotent.testing.OtherThread;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -124,6 +130,34 @@ class JtaTransactionTest {
         assertThat(outer.get("other")).isEmpty();
         server.userTransaction().commit();
         assertThat(outer.isActive()).isFalse();
+    }
+
+    /** WildFly's registry is a bean. It fails in one way after an undeployment, and in another after a redeployment. */
+    @ParameterizedTest
+    @ValueSource(classes = {IllegalStateException.class, ContextNotActiveException.class})
+    void stepsBeforeTheCommit_run_afterTheRegistryWasUndeployed(Class<? extends RuntimeException> failure)
+            throws Exception {
+        AtomicBoolean isUndeployed = new AtomicBoolean();
+        TransactionSynchronizationRegistry bean = (TransactionSynchronizationRegistry) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {TransactionSynchronizationRegistry.class},
+                (proxy, method, arguments) -> {
+                    if (isUndeployed.get()) {
+                        throw failure.getConstructor().newInstance();
+                    }
+                    return method.invoke(server.registry(), arguments);
+                });
+        List<String> steps = new ArrayList<>();
+        server.inTransaction(() -> {
+            Transaction unit = JtaTransaction.in(bean).get().orElseThrow();
+            unit.beforeCommit(() -> steps.add("before"));
+            unit.lastBeforeCommit(() -> steps.add("last"));
+            unit.onEnd(ends::add);
+            isUndeployed.set(true);
+        });
+
+        assertThat(steps).containsExactlyInAnyOrder("before", "last");
+        assertThat(ends).containsExactly(End.COMMITTED);
     }
 
     @Test
