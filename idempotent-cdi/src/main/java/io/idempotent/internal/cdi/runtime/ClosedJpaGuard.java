@@ -91,8 +91,9 @@ public final class ClosedJpaGuard {
     }
 
     private void addCheck(Transaction transaction) {
+        List<Object> unused = findUnusedFactories(transaction);
         try {
-            transaction.lastBeforeCommit(() -> requireFlush(transaction));
+            transaction.lastBeforeCommit(() -> requireFlush(transaction, unused));
             transaction.put(this, true);
         } catch (RuntimeException rejected) {
             // A transaction that a timeout has just rolled back needs no check.
@@ -102,14 +103,31 @@ public final class ClosedJpaGuard {
         }
     }
 
+    /**
+     * Returns the factories that were closed before the call, and so cannot take its writes. On an application server,
+     * the application itself has closed them, for example tenant by tenant. Quarkus and Helidon close theirs while calls
+     * still begin, so the caller may already have loaded an entity that the call changes.
+     */
+    private List<Object> findUnusedFactories(Transaction transaction) {
+        List<Object> closed = findClosedFactories();
+        return !closed.isEmpty() && canSeeInnerTransactions() && mayHaveSession(transaction) ? List.of() : closed;
+    }
+
     /** Runs after Hibernate's flush. If the factories are still open now, they were open during that flush. */
-    private void requireFlush(Transaction transaction) {
-        if (watched.stream().allMatch(HibernateFactories::isOpen)) {
-            return;
-        }
-        if (!(transaction instanceof JtaTransaction jta) || HibernateSessions.mayHaveJoined(jta.key())) {
+    private void requireFlush(Transaction transaction, List<Object> unused) {
+        if (!unused.containsAll(findClosedFactories()) && mayHaveSession(transaction)) {
             throw new IllegalStateException("The shutdown has closed JPA, so this transaction may lack its writes, and"
                     + " is rolled back. Retry the call on another node, or after the restart.");
         }
+    }
+
+    private List<Object> findClosedFactories() {
+        return watched.stream()
+                .filter(factory -> !HibernateFactories.isOpen(factory))
+                .toList();
+    }
+
+    private static boolean mayHaveSession(Transaction transaction) {
+        return !(transaction instanceof JtaTransaction jta) || HibernateSessions.mayHaveJoined(jta.key());
     }
 }
