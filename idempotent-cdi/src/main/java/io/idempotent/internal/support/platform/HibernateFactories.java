@@ -106,24 +106,31 @@ public final class HibernateFactories {
     }
 
     /**
-     * Returns false if the application can load none of the factory's entity classes. All applications on a WildFly share
-     * one registry, and another application may close its factory while this one waits for its calls.
+     * Returns false if the factory has an entity class of another application, or no entity to flush. All applications on
+     * a WildFly share one registry, and another application may close its factory while this one waits for its calls. One
+     * common entity class proves nothing, because all applications share those of Envers and of the server's modules.
      */
     private static boolean mayBelongTo(List<ClassLoader> modules, Object factory) {
         try {
-            for (Object entity : (Set<?>) Product.call(Product.call(factory, "getMetamodel"), "getEntities")) {
-                if (canLoad(modules, (Class<?>) Product.call(entity, "getJavaType"))) {
-                    return true;
+            Set<?> entities = (Set<?>) Product.call(Product.call(factory, "getMetamodel"), "getEntities");
+            for (Object entity : entities) {
+                if (!isReachable(modules, (Class<?>) Product.call(entity, "getJavaType"))) {
+                    return false;
                 }
             }
-            return false;
+            return !entities.isEmpty();
         } catch (ReflectiveOperationException | RuntimeException | LinkageError unknown) {
             return true;
         }
     }
 
-    private static boolean canLoad(List<ClassLoader> modules, Class<?> type) {
-        return modules.stream()
-                .anyMatch(module -> Product.load(type.getName(), module).equals(Optional.of(type)));
+    /** The modules of an EAR lack a WAR that has no beans. Such a WAR is recognized by its access to this library. */
+    private static boolean isReachable(List<ClassLoader> modules, Class<?> entity) {
+        return modules.stream().anyMatch(module -> canLoad(module, entity))
+                || canLoad(entity.getClassLoader(), HibernateFactories.class);
+    }
+
+    private static boolean canLoad(ClassLoader loader, Class<?> type) {
+        return Product.load(type.getName(), loader).equals(Optional.of(type));
     }
 }
