@@ -2,10 +2,15 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.support.platform;
 
+import java.lang.reflect.Constructor;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
+import io.idempotent.internal.cdi.runtime.ClosedJpaGuard;
 import io.idempotent.testing.ChangedProduct;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +48,7 @@ class HibernateSessionsTest {
                     .getConstructor(Object.class)
                     .newInstance(callback);
             sessions = application.loadClass(HibernateSessions.class.getName());
-            sessions.getMethod("loadClasses").invoke(null);
+            beginShutdown(application);
             // The library has loaded this class when it looked for Hibernate at startup.
             Class.forName(Product.class.getName(), true, application);
         }
@@ -51,5 +56,21 @@ class HibernateSessionsTest {
         Object mayHaveJoined = sessions.getMethod("mayHaveJoined", Object.class).invoke(null, transaction);
 
         assertThat(mayHaveJoined).isEqualTo(hasSession);
+    }
+
+    /** Tells a guard of the application's copy of the library that the shutdown has begun. */
+    private static void beginShutdown(ClassLoader application) throws ReflectiveOperationException {
+        Supplier<List<?>> noFactories = List::of;
+        Supplier<Optional<?>> noTransaction = Optional::empty;
+        Object factories = construct(application, HibernateFactories.class, noFactories);
+        Object guard = construct(application, ClosedJpaGuard.class, factories, noTransaction);
+        guard.getClass().getMethod("watchFactories").invoke(guard);
+    }
+
+    private static Object construct(ClassLoader application, Class<?> type, Object... arguments)
+            throws ReflectiveOperationException {
+        Constructor<?> only = application.loadClass(type.getName()).getDeclaredConstructors()[0];
+        only.setAccessible(true);
+        return only.newInstance(arguments);
     }
 }
