@@ -35,6 +35,7 @@ import io.idempotent.internal.store.sql.admin.OperatorRecords;
 import io.idempotent.internal.support.background.Background;
 import io.idempotent.internal.support.background.DaemonThreads;
 import io.idempotent.internal.support.platform.NamingContext;
+import io.idempotent.internal.support.platform.PayaraConnectionLists;
 import io.idempotent.internal.support.platform.PlatformCheck;
 import io.idempotent.internal.support.platform.Quarkus;
 import io.idempotent.internal.support.platform.RequestThreads;
@@ -91,6 +92,8 @@ final class LibraryStarter {
         } catch (RuntimeException | Error failed) {
             Library.close(starter.resources);
             throw failed;
+        } finally {
+            PayaraConnectionLists.of(starter.server).removeCurrentList();
         }
     }
 

@@ -23,6 +23,7 @@ import java.util.function.Function;
 
 import io.idempotent.internal.support.platform.GlassFishExecutor;
 import io.idempotent.internal.support.platform.NamingContext;
+import io.idempotent.internal.support.platform.PayaraConnectionLists;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.ServerLookup;
@@ -63,11 +64,17 @@ public final class Background implements AutoCloseable {
         owned.add(scheduler);
         Executor managed = server.jndi(ExecutorService.class, MANAGED)
                 .map(found -> GlassFishExecutor.around(found, scheduler))
+                .map(found -> removingConnectionLists(found, server))
                 .orElse(null);
         own = takeOwnership(forQuickWork.apply(threads));
         ends = new HandOffs(managed != null ? withFallback(managed, own) : own);
         maintenance = new HandOffs(naming.around(managed != null ? managed : own));
         reconcilers = new HandOffs(naming.around(managed != null ? managed : takeOwnership(threads.unbounded())));
+    }
+
+    private static Executor removingConnectionLists(Executor managed, ServerLookup server) {
+        PayaraConnectionLists lists = PayaraConnectionLists.of(server);
+        return task -> managed.execute(lists.addRemoval(task));
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import io.idempotent.internal.support.platform.GlassFish;
+import io.idempotent.internal.support.platform.PayaraConnectionLists;
 import io.idempotent.internal.support.settings.ServerLookup;
 
 /**
@@ -49,8 +50,13 @@ public final class DaemonThreads implements ThreadFactory {
     public static DaemonThreads of(ServerLookup server, String name) {
         return server.jndi(ThreadFactory.class, MANAGED)
                 .filter(GlassFish::needsManagedThreads)
-                .map(managed -> new DaemonThreads(name, managed))
+                .map(managed -> new DaemonThreads(name, removingConnectionLists(managed, server)))
                 .orElseGet(() -> new DaemonThreads(name));
+    }
+
+    private static ThreadFactory removingConnectionLists(ThreadFactory managed, ServerLookup server) {
+        PayaraConnectionLists lists = PayaraConnectionLists.of(server);
+        return task -> managed.newThread(lists.addRemoval(task));
     }
 
     private static ThreadFactory plain(ClassLoader application) {

@@ -45,6 +45,7 @@ public final class PayaraApi {
     private final Method instance;
     private final Method connections;
     private final Method enlist;
+    private final Method removeList;
 
     public PayaraApi(ClassLoader server) throws ReflectiveOperationException {
         Method service = server.loadClass("org.glassfish.internal.api.Globals").getMethod("get", Class.class);
@@ -61,6 +62,7 @@ public final class PayaraApi {
         instance = component.getMethod("getInstance");
         connections = ofManager.getMethod("getResourceList", Object.class, component);
         enlist = ofManager.getMethod("enlistComponentResources");
+        removeList = ofManager.getMethod("componentDestroyed", Object.class, component);
     }
 
     /** A getter and setter of the server's {@code ComponentInvocation}. */
@@ -98,6 +100,11 @@ public final class PayaraApi {
     @SuppressWarnings("unchecked") // The cast is safe, as the elements are only moved between lists, and never read.
     public List<Object> connections(Object component) {
         return (List<Object>) Objects.requireNonNull(call(connections, manager, call(instance, component), component));
+    }
+
+    /** Makes the server forget the component's list of open connections, and close the connections in that list. */
+    void removeConnectionList(Object component) {
+        call(removeList, manager, call(instance, component), component);
     }
 
     /**
