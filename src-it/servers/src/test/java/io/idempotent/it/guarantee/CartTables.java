@@ -53,9 +53,28 @@ record CartTables(Connection connection) implements AutoCloseable {
         return count("idempotency_reservation WHERE state = 'S' AND key_text = ?", key);
     }
 
-    private int count(String rows, String parameter) throws SQLException {
+    /** Counts the leases that have been renewed. */
+    int countLeases() throws SQLException {
+        return count("idempotency_lease");
+    }
+
+    void deleteLeases() throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("DELETE FROM idempotency_lease");
+        }
+    }
+
+    /** Counts the connections that others have to this database of PostgreSQL. */
+    int countOtherSessions() throws SQLException {
+        return count("pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()"
+                + " AND backend_type = 'client backend'");
+    }
+
+    private int count(String rows, String... parameters) throws SQLException {
         try (PreparedStatement query = connection.prepareStatement("SELECT COUNT(*) FROM " + rows)) {
-            query.setString(1, parameter);
+            for (int i = 0; i < parameters.length; i++) {
+                query.setString(i + 1, parameters[i]);
+            }
             try (ResultSet row = query.executeQuery()) {
                 row.next();
                 return row.getInt(1);

@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import jakarta.enterprise.inject.build.compatible.spi.BuildCompatibleExtension;
+
 import io.idempotent.it.guarantee.kit.TrialResource;
 import io.idempotent.it.hidden.Wire;
 import io.idempotent.it.scenarios.callers.Route;
@@ -104,9 +106,24 @@ final class GuaranteeWar {
         settings.put("idempotent.datasource", datasource);
     }
 
+    /** Adds the JTA persistence unit "shop". */
+    GuaranteeWar withUnit() {
+        text(CLASSES + "META-INF/persistence.xml", UNIT.formatted(datasource, dialect));
+        return this;
+    }
+
+    /** Adds the same unit as a resource-local one. */
+    GuaranteeWar withResourceLocalUnit() {
+        String unit = UNIT.formatted(datasource, dialect)
+                .replace("name=\"shop\"", "name=\"shop\" transaction-type=\"RESOURCE_LOCAL\"")
+                .replace("jta-data-source", "non-jta-data-source");
+        text(CLASSES + "META-INF/persistence.xml", unit);
+        return this;
+    }
+
     /** Adds the test kit, and the programs that it tests. */
     GuaranteeWar withKit() {
-        text(CLASSES + "META-INF/persistence.xml", UNIT.formatted(datasource, dialect));
+        withUnit();
         war.addPackage(TrialResource.class.getPackage());
         war.addAsLibraries(
                 Jars.jarOf(Retries.class).toFile(), Jars.jarOf(Executable.class).toFile());
@@ -120,16 +137,17 @@ final class GuaranteeWar {
     }
 
     /** Defines another pool in the application, which callers enlist to get a two-phase commit. */
-    void withSecondPool(ServerProcess server, Pool pool) {
+    GuaranteeWar withSecondPool(ServerProcess server, Pool pool) {
         String name = "java:app/jdbc/second";
         server.provide(pool);
         define(name, pool);
         settings.put("callers.second-datasource", name);
+        return this;
     }
 
     /** Adds the application of the {@link Route}s. */
     GuaranteeWar withCallers(Histories.Mappers mappers) {
-        text(CLASSES + "META-INF/persistence.xml", UNIT.formatted(datasource, dialect));
+        withUnit();
         text("WEB-INF/ejb-jar.xml", EJBS);
         settings.put("idempotent.http.allow-anonymous", "true");
         return withScenarios("callers/(?!mappers/).*|(Database|Scenarios).class")
@@ -138,13 +156,13 @@ final class GuaranteeWar {
 
     /** Adds the application of {@link DuplicateMoments}, without its resolver and its datasource bean. */
     GuaranteeWar withTasks() {
-        text(CLASSES + "META-INF/persistence.xml", UNIT.formatted(datasource, dialect));
+        withUnit();
         return withScenarios("tasks/(?!ends/|ejb/(Logins|PoolBean)).*|Scenarios.class");
     }
 
     /** Adds the application of {@link TransactionEndsIT}. */
     GuaranteeWar withCarts() {
-        text(CLASSES + "META-INF/persistence.xml", UNIT.formatted(datasource, dialect));
+        withUnit();
         return withScenarios("tasks/ends/.*|(Database|Scenarios).class");
     }
 
@@ -196,14 +214,35 @@ final class GuaranteeWar {
         return this;
     }
 
+    /** Adds classes of the tests, and the classes that are nested in them. */
+    GuaranteeWar with(Class<?>... classes) {
+        war.addClasses(classes);
+        return this;
+    }
+
+    /** Adds a CDI extension. An archive with an extension has beans only if it has a {@code beans.xml}. */
+    GuaranteeWar withExtension(Class<? extends BuildCompatibleExtension> extension) {
+        text("WEB-INF/beans.xml", "");
+        text(CLASSES + "META-INF/services/" + BuildCompatibleExtension.class.getName(), extension.getName());
+        return with(extension);
+    }
+
     GuaranteeWar with(Map<String, String> further) {
         settings.putAll(further);
         return this;
     }
 
     Deployment write(String name, String readyPath) {
+        return write(name, readyPath, libraries());
+    }
+
+    Deployment writeWithoutLibrary(String name, String readyPath) {
+        return write(name, readyPath, Libraries.of(List.of()));
+    }
+
+    private Deployment write(String name, String readyPath, Libraries libraries) {
         String[] lines = settings.entrySet().stream().map(Object::toString).toArray(String[]::new);
-        return Deployment.of(name, TestArchives.war(libraries(), lines).merge(war), readyPath);
+        return Deployment.of(name, TestArchives.war(libraries, lines).merge(war), readyPath);
     }
 
     private Libraries libraries() {

@@ -3,15 +3,13 @@
 package io.idempotent.it.matrix;
 
 import java.net.http.HttpResponse;
-import java.time.Duration;
-import java.time.Instant;
 
 import io.idempotent.it.archive.Applications;
 import io.idempotent.it.archive.Ear;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.DroppingServer;
 import io.idempotent.it.server.Http;
-import io.idempotent.testing.Eventually;
+import io.idempotent.it.server.LeakReport;
 import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -19,11 +17,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The suite for a server on which applications come and go. */
+/** The suite for a server on which applications come and go. {@code RedeployIT} has the longer test for leaks. */
 abstract class RedeploySuite extends ServerSuite {
     private static final int TIMES = Soak.length(2, 20);
-    /** Longer than the longest timer of which a scheduler may keep a cancelled task. */
-    private static final Duration CLEANING_LIMIT = Duration.ofSeconds(150);
 
     private final DroppingServer server;
 
@@ -49,12 +45,8 @@ abstract class RedeploySuite extends ServerSuite {
             cycle(again);
         }
 
-        Instant deadline = Instant.now().plus(CLEANING_LIMIT);
-        while (Instant.now().isBefore(deadline) && !remains().isNoMoreThan(before)) {
-            // Each look costs the server a full collection.
-            Eventually.pause(Duration.ofSeconds(5));
-        }
-        assertThat(remains()).matches(now -> now.isNoMoreThan(before), "no more than " + before);
+        assertThat(LeakReport.await(server, redis(), now -> now.isNoMoreThan(before)))
+                .matches(now -> now.isNoMoreThan(before), "no more than " + before);
     }
 
     /** Both copies have the named bean {@code IdempotentForm}. */
@@ -99,9 +91,5 @@ abstract class RedeploySuite extends ServerSuite {
                         .statusCode())
                 .isEqualTo(200);
         server.undeploy(deployment);
-    }
-
-    private LeakReport remains() {
-        return LeakReport.of(server, redis());
     }
 }

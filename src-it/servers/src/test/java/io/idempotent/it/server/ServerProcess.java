@@ -117,7 +117,7 @@ public abstract class ServerProcess implements ServerUnderTest {
     }
 
     final List<Pool> ownPools() {
-        return pools.stream().filter(Pool::isOfServer).toList();
+        return pools.stream().filter(Pool::isOfServer).distinct().toList();
     }
 
     final List<Path> drivers() {
