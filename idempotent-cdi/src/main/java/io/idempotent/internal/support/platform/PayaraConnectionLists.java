@@ -55,7 +55,10 @@ public final class PayaraConnectionLists {
     private static void removeCurrentList(PayaraApi api) {
         try {
             Object component = api.currentComponent();
-            if (component != null && api.connections(component).isEmpty()) {
+            // A component with a handler, such as an EJB, has its own list, which hides the server's.
+            if (component != null
+                    && api.handler.get(component) == null
+                    && api.connections(component).isEmpty()) {
                 api.removeConnectionList(component);
             }
         } catch (IllegalStateException withoutList) {

@@ -96,8 +96,7 @@ class RedeployIT {
                 .with(Loans.class)
                 .with(Map.of("idempotent.redis.address", redis.address(), "idempotent.redis.timeout", "PT5S"));
         GuaranteeWar tenants = createWarWithLibrary(server).with(OneTenant.class);
-        GuaranteeWar control =
-                createWar(server).with(Control.class).withExtension(Control.Extension.class);
+        GuaranteeWar control = createWar(server).with(Control.class).withExtension(Control.Extension.class);
         try (server) {
             Deployment first = control.writeWithoutLibrary(nameDeployment(), READY);
             // A server's caches hold an undeployed application softly, for minutes if memory is plenty.

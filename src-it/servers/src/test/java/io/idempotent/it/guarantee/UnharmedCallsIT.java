@@ -68,7 +68,8 @@ class UnharmedCallsIT {
         void start() throws IOException, SQLException {
             signals = BuildOutputs.newDirectory("signals");
             tables = CartTables.create(pool.url());
-            Deployment first = createWar().with(LateCalls.class, JdbcWrites.class).write("first", "api/late");
+            Deployment first =
+                    createWar().with(LateCalls.class, JdbcWrites.class).write("first", "api/late");
             server.start(Map.of("SIGNALS", signals.toString()), List.of(first));
             server.undeploy(first);
         }
@@ -220,7 +221,8 @@ class UnharmedCallsIT {
             Http http = redeployDuring(war, "transactional", name);
 
             assertThat(awaitEnd(name)).contains("WELD-");
-            assertThat(server.log().substring(logged)).containsPattern("IDEMPOTENT-542 .*WildFly's transaction timeout");
+            assertThat(server.log().substring(logged))
+                    .containsPattern("IDEMPOTENT-542 .*WildFly's transaction timeout");
             assertThat(http.call("late/now/" + name).statusCode()).isNotEqualTo(204);
             tables.endAbandonedTransactions();
             retryAndUndeploy(war, http, name);
