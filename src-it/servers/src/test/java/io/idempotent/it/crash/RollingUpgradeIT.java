@@ -24,10 +24,13 @@ import io.idempotent.it.EmptyDirectory;
 import io.idempotent.it.crash.Shoppers.Kind;
 import io.idempotent.it.crash.Shoppers.Order;
 import io.idempotent.it.crash.node.upgrade.ShopApplication;
+import io.idempotent.it.locks.LockTraffic;
+import io.idempotent.it.locks.LockUpgrade;
 import io.idempotent.it.ordinary.OrdinaryCases;
 import io.idempotent.it.ordinary.OrdinaryCases.Sent;
 import io.idempotent.it.ordinary.OrdinaryFilters;
 import io.idempotent.it.ordinary.ResponseKind;
+import io.idempotent.it.server.Http;
 import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.RedisProcess;
@@ -76,6 +79,7 @@ class RollingUpgradeIT {
     private final Map<String, String> settings = new HashMap<>();
     private EmbeddedPostgres database;
     private RedisProcess redis;
+    private LockTraffic locks;
 
     @BeforeEach
     void startStores() throws Exception {
@@ -85,6 +89,7 @@ class RollingUpgradeIT {
                 .setPGStartupWait(ReplicatedDatabase.LIMIT)
                 .start();
         execute("CREATE TABLE booking (payment VARCHAR(40) NOT NULL, entry VARCHAR(40) NOT NULL)");
+        locks = new LockTraffic(database.getJdbcUrl("postgres", "postgres"));
     }
 
     private void execute(String sql) throws SQLException {
@@ -97,6 +102,7 @@ class RollingUpgradeIT {
     @AfterEach
     void stop() throws Exception {
         shoppers.close();
+        locks.close();
         nodes.forEach(Node::close);
         redis.close();
         database.close();
@@ -160,16 +166,18 @@ class RollingUpgradeIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"1.6.0", "1.7.0", "1.8.0"})
-    void upgrade_withRecordsAndEntities_keepsOneEffectAndOneResponsePerKey(String release) throws Exception {
+    void upgrade_withRecordsEntitiesAndALock_keepsOneEffectAndOneResponsePerKey(String release) throws Exception {
         execute("ALTER TABLE booking ADD id BIGSERIAL, ADD version INT");
         shoppers.alsoOrder(Kind.RECORD);
         shoppers.alsoOrder(Kind.ENTITY);
-        WebArchive oldShop = Overlay.shopWithEntities(Libraries.of(Release.named(release)));
-        WebArchive currentShop = Overlay.shopWithEntities(Libraries.own());
+        WebArchive oldShop = withLocks(Overlay.shopWithEntities(Libraries.of(Release.named(release))));
+        WebArchive currentShop = withLocks(Overlay.shopWithEntities(Libraries.own()));
+        LockUpgrade lock = new LockUpgrade(locks);
 
         Node old = start(release, oldShop, DefaultsLevel.NEWEST);
         Node first = startWhileServing(old, currentShop, DefaultsLevel.NEWEST);
         rush(old, first);
+        lock.shareBetween(new Http(old.address()), new Http(first.address()));
 
         // Under a header key, release 1.6.0 commits an entity without its id, and corrects that after the response.
         // So these orders are repeated only once the old node has corrected their records.
@@ -186,6 +194,7 @@ class RollingUpgradeIT {
         old.close();
         Node second = startWhileServing(first, currentShop, DefaultsLevel.NEWEST);
         rush(first, second);
+        lock.takeTurnsOn(new Http(first.address()), new Http(second.address()));
         redis.command("FLUSHALL");
         shoppers.rush(placed(), second);
 
@@ -196,6 +205,10 @@ class RollingUpgradeIT {
                 .flatMap(shoppers.replies()::get)
                 .isNotEmpty()
                 .allSatisfy(reply -> assertThat(reply.body()).contains("\"id\":", "\"version\":1"));
+    }
+
+    private WebArchive withLocks(WebArchive shop) throws Exception {
+        return locks.addTo(shop, ShopApplication.DATASOURCE);
     }
 
     private void upgradeWithGroupsNodeByNode(String release) throws Exception {

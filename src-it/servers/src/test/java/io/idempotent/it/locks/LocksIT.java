@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.locks;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+
+import io.idempotent.it.archive.shop.Shop;
+import io.idempotent.it.locks.app.UncheckedLock;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.Http;
+import io.idempotent.it.server.PayaraMicroServer;
+import io.idempotent.it.server.Pool;
+import io.idempotent.it.server.ServerProcess;
+import io.idempotent.it.server.WildFlyServer;
+import io.idempotent.testing.Jdk;
+import io.idempotent.testing.Release;
+import io.idempotent.testing.TestDatabase;
+import io.idempotent.testing.archive.Libraries;
+import io.idempotent.testing.archive.TestArchives;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicContainer;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+
+/**
+ * Runs waiting locks in EJBs on MariaDB at its default isolation, or on MySQL with {@code -Dmysqld}. The cases are in
+ * {@link LockRecipes} and {@link LockUpgrade}. {@code RollingUpgradeIT} runs the latter on PostgreSQL.
+ */
+@Tag("slow")
+class LocksIT {
+    private static final String SUPPRESSION = "idempotent.suppress-checks=" + UncheckedLock.class.getName() + ":735";
+
+    private final Deque<AutoCloseable> toClose = new ArrayDeque<>();
+
+    @AfterEach
+    void stop() throws Exception {
+        for (AutoCloseable resource : toClose) {
+            resource.close();
+        }
+    }
+
+    @TestFactory
+    List<DynamicTest> recipes_onTwoPayaraNodes() throws Exception {
+        Pool pool = Pool.of(TestDatabase.MARIADB, false, true);
+        LockTraffic traffic = opened(new LockTraffic(pool.url()));
+        List<Http> nodes = new ArrayList<>();
+        for (String name : List.of("first", "second")) {
+            ServerProcess server = payara(name);
+            Deployment war = pack("stock", traffic, server.provide(pool), Libraries.core(), SUPPRESSION);
+            server.start(Map.of(), List.of(war));
+            nodes.add(new Http(server.address(war)));
+        }
+        return new LockRecipes(traffic, nodes).cases();
+    }
+
+    @TestFactory
+    List<DynamicContainer> recipes_onWildFly_withAndWithoutXa() throws Exception {
+        ServerProcess server = opened(new WildFlyServer("WildFly locks", "wildfly", Jdk.from(17)));
+        List<Deployment> wars = new ArrayList<>();
+        List<DynamicContainer> cases = new ArrayList<>();
+        for (boolean isXa : List.of(false, true)) {
+            Pool pool = Pool.of(TestDatabase.MARIADB, isXa, true);
+            LockTraffic traffic = opened(new LockTraffic(pool.url()));
+            Deployment war = pack(pool.name(), traffic, server.provide(pool), Libraries.core(), SUPPRESSION);
+            wars.add(war);
+            LockRecipes recipes = new LockRecipes(traffic, List.of(new Http(server.address(war))));
+            cases.add(DynamicContainer.dynamicContainer(pool.name(), recipes.cases()));
+        }
+        server.start(Map.of(), wars);
+        return cases;
+    }
+
+    /** Each WAR has its own copy of the library, and so is a node. */
+    @Test
+    void upgradeFromRelease18_neverSharesALock_andThenServesEveryCaller() throws Exception {
+        Pool pool = Pool.of(TestDatabase.MARIADB, false, true);
+        LockTraffic traffic = opened(new LockTraffic(pool.url()));
+        ServerProcess server = payara("upgrade");
+        String datasource = server.provide(pool);
+        Deployment old = pack("old", traffic, datasource, Libraries.of(Release.named("1.8.0")), "");
+        Deployment first = pack("first", traffic, datasource, Libraries.own(), "");
+        Deployment second = pack("second", traffic, datasource, Libraries.own(), "");
+        server.start(Map.of(), List.of(old, first, second));
+
+        LockUpgrade lock = new LockUpgrade(traffic);
+        lock.shareBetween(new Http(server.address(old)), new Http(server.address(first)));
+        lock.takeTurnsOn(new Http(server.address(first)), new Http(server.address(second)));
+    }
+
+    private ServerProcess payara(String name) {
+        return opened(new PayaraMicroServer("Payara locks " + name, "payara-micro", Jdk.from(17)));
+    }
+
+    private static Deployment pack(String name, LockTraffic traffic, String datasource, Libraries jars, String setting)
+            throws Exception {
+        WebArchive war = TestArchives.war(jars, "idempotent.datasource=" + datasource, setting)
+                .addClass(Shop.class);
+        return Deployment.of(name, traffic.addTo(war, datasource), LockTraffic.READY_PATH);
+    }
+
+    private <T extends AutoCloseable> T opened(T resource) {
+        toClose.push(resource);
+        return resource;
+    }
+}
