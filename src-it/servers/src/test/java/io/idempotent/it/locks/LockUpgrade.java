@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.idempotent.OperationInProgressException;
+import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionLostException;
 import io.idempotent.it.locks.app.Caller;
 import io.idempotent.it.server.Http;
@@ -18,9 +19,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 public final class LockUpgrade {
     private static final List<Caller> CALLERS = List.of(Caller.JOINED, Caller.OWN_TRANSACTION);
 
-    /** Releases up to 1.8.0 can reject a waiter although its lock is free, and can block a current node's waiter. */
-    private static final List<String> BESIDE_AN_OLD_NODE =
-            List.of(RETURNED, OperationInProgressException.class.getName(), TransactionLostException.class.getName());
+    /** Up to release 1.8.0, a joined waiter can block the lock's row, so that callers on any node have to retry. */
+    private static final List<String> BESIDE_AN_OLD_NODE = List.of(
+            RETURNED,
+            OperationInProgressException.class.getName(),
+            StoreUnavailableException.class.getName(),
+            TransactionLostException.class.getName());
 
     private final LockTraffic traffic;
     private final String article;
