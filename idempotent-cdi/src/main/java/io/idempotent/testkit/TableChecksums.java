@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.testkit;
 
+import io.idempotent.internal.store.sql.schema.ReportedUrl;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
@@ -130,7 +131,9 @@ final class TableChecksums {
 
     private static String identify(Connection connection) throws SQLException {
         DatabaseMetaData database = connection.getMetaData();
-        return database.getURL() + " " + database.getUserName() + " " + connection.getCatalog();
+        // The whole URL counts, because a parameter can select the database. A generated one differs for each connection.
+        String url = ReportedUrl.read(database).isEmpty() ? "" : database.getURL();
+        return url + " " + database.getUserName() + " " + connection.getCatalog();
     }
 
     private List<Table> listTables(Connection connection) throws SQLException {

@@ -153,6 +153,13 @@ public class XmlReplayTest {
         }
 
         @POST
+        @Path("number")
+        @Produces("text/plain")
+        public long number(@HeaderParam(KEY) String key) {
+            return key.hashCode();
+        }
+
+        @POST
         @Path("once/{entity}")
         public Response writeOnce(@HeaderParam(KEY) String key, @PathParam("entity") String entity) {
             Map<String, Object> entities =
@@ -192,6 +199,17 @@ public class XmlReplayTest {
                 assertThat(retry(node, first.path(), UUID.randomUUID().toString()))
                         .isNotEqualTo(first.response());
             });
+        }
+    }
+
+    @Test
+    void primitiveResultBesideXml_isReplayed() throws Exception {
+        try (RetryNode node = startOrders()) {
+            Crashed first = crash(node, "number");
+
+            assertThat(retry(node, first.path(), first.key()))
+                    .isEqualTo(first.response())
+                    .contains(String.valueOf(first.key().hashCode()));
         }
     }
 

@@ -6,7 +6,7 @@ import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 
 /** Reads the part of a connection's URL by which two connections can be compared. */
-final class ReportedUrl {
+public final class ReportedUrl {
     /**
      * Marks a URL that a driver has made up. For a replication URL, it reports such a URL instead, which has no
      * host, and has the time at which the connection was opened.
@@ -19,7 +19,7 @@ final class ReportedUrl {
      * Returns the URL without its parameters, which can contain a password that changes. Returns an empty string if the
      * driver does not report the real URL.
      */
-    static String read(DatabaseMetaData about) throws SQLException {
+    public static String read(DatabaseMetaData about) throws SQLException {
         String url = String.valueOf(about.getURL());
         int end = 0;
         while (end < url.length() && url.charAt(end) != '?' && url.charAt(end) != ';') {
