@@ -314,7 +314,7 @@ public class XmlReplayTest {
     private static CompletableFuture<String> send(RetryNode node, String path, String key) {
         Map<String, String> headers = new HashMap<>(Wire.newHeaders());
         headers.put(KEY, key);
-        headers.put("Accept", "application/xml, application/x-hiring");
+        headers.put("Accept", "application/xml, application/x-hiring, text/plain");
         return node.post("xml-orders/" + path, headers).thenApply(XmlReplayTest::describe);
     }
 

@@ -141,7 +141,7 @@ final class EntityRestorer {
         // The type of a response without a tag is a guess, so the entity must serialize to the stored body again.
         Predicate<Object> isWhole =
                 entity -> stored.tag().isPresent() || givesStoredBody(entity, type, stored, runtime);
-        return readAs(stored, type, runtime, isWhole).map(entity -> new GenericEntity<>(entity, type));
+        return readAs(stored, type, runtime, isWhole).map(entity -> new GenericEntity<>(entity, Replay.box(type)));
     }
 
     private static boolean givesStoredBody(Object entity, Type type, StoredResponse stored, EntityWriter runtime) {

@@ -390,7 +390,8 @@ final class Replay implements ResponseHooks {
         return types.size() == 1 ? builder.build() : builder.type(types.get(0)).build();
     }
 
-    private static Type box(Type type) {
+    /** Returns the wrapper of a primitive type, because a {@link GenericEntity} accepts only the type of an object. */
+    static Type box(Type type) {
         return type instanceof Class<?> raw ? MethodType.methodType(raw).wrap().returnType() : type;
     }
 }
