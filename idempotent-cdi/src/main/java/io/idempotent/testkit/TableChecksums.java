@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.testkit;
 
-import io.idempotent.internal.store.sql.schema.ReportedUrl;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
@@ -19,6 +18,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.store.sql.schema.ReportedUrl;
 import org.jspecify.annotations.Nullable;
 
 /** A checksum of each table's committed rows. The rows are streamed, so their number does not matter for memory. */
@@ -131,7 +131,8 @@ final class TableChecksums {
 
     private static String identify(Connection connection) throws SQLException {
         DatabaseMetaData database = connection.getMetaData();
-        // The whole URL counts, because a parameter can select the database. A generated one differs for each connection.
+        // The whole URL counts, because a parameter can select the database. A generated one differs for each
+        // connection.
         String url = ReportedUrl.read(database).isEmpty() ? "" : database.getURL();
         return url + " " + database.getUserName() + " " + connection.getCatalog();
     }

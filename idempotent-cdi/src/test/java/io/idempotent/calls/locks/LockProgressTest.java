@@ -185,6 +185,28 @@ class LockProgressTest {
         assertThat(cluster.thirdNode().readTotal(article)).isEqualTo(Math.min(1, totals.size()));
     }
 
+    static Stream<Race> racesOfJoinedCallers() {
+        return racesOnANewKey().filter(race -> race.joined() == Joined.ALL && race.callers() == 2);
+    }
+
+    /** The duplicates' snapshots are older than the result, and their transactions commit all the same. */
+    @ParameterizedTest
+    @MethodSource("racesOfJoinedCallers")
+    void firstCallCommitsInItsCallersTransaction_allDuplicatesGetItsResult(Race race) throws Exception {
+        String article = cluster.newArticle();
+        Stock first = cluster.stock(0);
+        Pause pause = new Pause();
+        Caller<Integer> running = pause.holds(() -> first.inTransaction(
+                () -> first.once(article, () -> pause.before(() -> first.addOne(article)))));
+        boolean mayAbort = setup == Cluster.Setup.SNAPSHOT_ISOLATION && race.before() == Before.READ;
+
+        List<Optional<Integer>> results = runTogether(
+                race, article, mayAbort, pause::release, stock -> stock.once(article, LockProgressTest::fail));
+
+        assertThat(running.get()).isOne();
+        assertThat(results.stream().flatMap(Optional::stream)).allMatch(total -> total == 1);
+    }
+
     /** How a lock turns a call away. */
     enum Refusing {
         SKIP,

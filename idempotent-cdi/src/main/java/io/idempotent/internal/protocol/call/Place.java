@@ -20,6 +20,12 @@ interface Place extends AutoCloseable {
      */
     boolean mayAsk();
 
+    /**
+     * Returns whether the call is a duplicate that has stood behind a running call. It must read that call's result from
+     * outside its transaction, because claiming a key that is newer than the snapshot can abort the transaction.
+     */
+    boolean awaitsResult();
+
     /** Returns whether the call should contact the store now. It need not while it stands in a line that moves. */
     boolean shouldPoll();
 
@@ -50,6 +56,11 @@ interface Place extends AutoCloseable {
         @Override
         public boolean mayAsk() {
             return true;
+        }
+
+        @Override
+        public boolean awaitsResult() {
+            return false;
         }
 
         @Override

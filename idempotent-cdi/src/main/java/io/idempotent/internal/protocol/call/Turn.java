@@ -40,7 +40,8 @@ final class Turn {
         if (!place.shouldPoll()) {
             return UnknownEnd.IN_PROGRESS;
         }
-        return !hasAsked() && place.isTurn() ? ask() : place.contactStore(poll);
+        boolean isFirstTryDue = !hasAsked() && place.isTurn() && !place.awaitsResult();
+        return isFirstTryDue ? ask() : place.contactStore(poll);
     }
 
     /** Does the same for a poll that always asks for the key, which only the first in line may do. */

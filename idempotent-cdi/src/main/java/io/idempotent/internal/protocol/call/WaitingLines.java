@@ -96,6 +96,7 @@ final class WaitingLines {
         private final boolean isLock;
         private final Deque<Waiter> waiters = new ArrayDeque<>();
         private @Nullable Attempt holder;
+        private boolean hasMetRunningCall;
         private long movedAt = ticker.getAsLong();
         private long changedHandsAt = movedAt;
         private long yieldsUntil = movedAt;
@@ -181,7 +182,11 @@ final class WaitingLines {
                 requestStart = OptionalLong.of(ticker.getAsLong());
             }
             try {
-                return request.get();
+                Acquisition reply = request.get();
+                synchronized (lines) {
+                    line.hasMetRunningCall |= reply instanceof Acquisition.InProgress;
+                }
+                return reply;
             } finally {
                 synchronized (lines) {
                     requestStart = OptionalLong.empty();
@@ -200,6 +205,13 @@ final class WaitingLines {
         public boolean mayAsk() {
             synchronized (lines) {
                 return isFirst() && !line.isClaimedHere() && line.yieldLeft() <= 0;
+            }
+        }
+
+        @Override
+        public boolean awaitsResult() {
+            synchronized (lines) {
+                return !line.isLock && line.hasMetRunningCall;
             }
         }
 
@@ -233,6 +245,7 @@ final class WaitingLines {
         public void handTo(Attempt attempt) {
             synchronized (lines) {
                 line.holder = attempt;
+                line.hasMetRunningCall = true;
                 line.changedHandsAt = ticker.getAsLong();
                 line.sliceStart = OptionalLong.of(line.sliceStart.orElseGet(ticker));
             }
