@@ -25,7 +25,7 @@ import static io.idempotent.it.locks.app.Caller.WRITES_FIRST;
 import static io.idempotent.it.locks.app.StockResource.RETURNED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The cases of the manual's locks, for one or two nodes whose database is at REPEATABLE READ. */
+/** The cases of the manual's locks, for one or two nodes. */
 final class LockRecipes {
     private static final int WAITERS = 4;
     private static final int NEW_KEYS = 12;
@@ -55,7 +55,7 @@ final class LockRecipes {
         this.last = nodes.get(nodes.size() - 1);
     }
 
-    List<DynamicTest> cases() {
+    List<DynamicTest> casesAtRepeatableRead() {
         List<DynamicTest> cases = new ArrayList<>();
         // This case also loads the classes, so that the later ones spend no part of their wait on that.
         cases.add(checked("a lone caller gets a new and a used key", this::runAlone));
@@ -66,14 +66,28 @@ final class LockRecipes {
             cases.add(checked(
                     callers + " take turns on a used key", () -> takeTurns(callers, usedArticle(callers.get(0)))));
         }
-        cases.add(checked("callers of two articles take turns", this::takeTurnsOnTwoArticles));
-        cases.add(checked("a second lock is waited for", () -> waitForLastLock(LOCKS_FIRST, 2)));
+        cases.add(checked("two articles are locked without the check", () -> takeTurnsOnTwo(READS_FOR_UPDATE)));
+        cases.add(checked("two articles are locked at the latest by a retry", this::runOrRetryOnTwo));
+        cases.add(checked("a second lock is waited for after a key that the node knows", this::waitAfterAKnownKey));
+        cases.add(checked("a second lock is taken at the latest by a retry", this::runOrRetryAtSecondLock));
         cases.add(checked("a third lock is waited for without the check", () -> waitForLastLock(READS_FOR_UPDATE, 3)));
         cases.add(checked("a lock after a read is rejected", () -> rejectAtLastLock(READS_FIRST, 1)));
         cases.add(checked("a second lock after a write is rejected", () -> rejectAtLastLock(WRITES_FIRST, 2)));
         cases.add(checked("a third lock is rejected", () -> rejectAtLastLock(LOCKS_FIRST, 3)));
         cases.add(checked("a retried delivery is replayed without the lock", this::replayBesideAHeldKey));
         return cases;
+    }
+
+    /** At this level, it does not matter what a transaction has done before it asks for a lock. */
+    List<DynamicTest> casesAtReadCommitted() {
+        return List.of(
+                checked("a lone caller gets a new and a used key", this::runAlone),
+                checked(
+                        "mixed callers take turns",
+                        () -> takeTurns(List.of(READS_FIRST, OWN_TRANSACTION), usedArticle(JOINED))),
+                checked("two articles are locked", () -> takeTurnsOnTwo(LOCKS_FIRST)),
+                checked("a second lock after a write is waited for", () -> waitForLastLock(WRITES_FIRST, 2)),
+                checked("a third lock is waited for", () -> waitForLastLock(LOCKS_FIRST, 3)));
     }
 
     private DynamicTest checked(String name, Executable calls) {
@@ -108,26 +122,60 @@ final class LockRecipes {
         assertThat(traffic.rush(waiters(callers, article))).containsOnly(RETURNED);
     }
 
-    private void takeTurnsOnTwoArticles() throws SQLException {
-        String tea = usedArticle(JOINED);
-        String rice = usedArticle(JOINED);
-        List<StockCall> waiters = List.of(
-                StockCall.of(first, LOCKS_FIRST, tea, rice),
-                StockCall.of(last, LOCKS_FIRST, rice, tea),
-                StockCall.of(last, LOCKS_FIRST, tea, rice),
-                StockCall.of(first, JOINED, rice));
-        assertThat(traffic.queueBehind(StockCall.of(first, LOCKS_FIRST, tea, rice), waiters))
-                .containsOnly(RETURNED);
+    private void takeTurnsOnTwo(Caller caller) throws SQLException {
+        StockCall holder = callOfUsedArticles(first, caller, 2);
+        assertThat(traffic.queueBehind(holder, rivalsForTwoArticles(holder))).containsOnly(RETURNED);
+    }
+
+    private void runOrRetryOnTwo() throws SQLException {
+        StockCall holder = callOfUsedArticles(first, LOCKS_FIRST, 2);
+        List<StockCall> rivals = rivalsForTwoArticles(holder);
+        List<String> responses = traffic.queueBehind(holder, rivals);
+        for (int i = 0; i < rivals.size(); i++) {
+            retryIfRejected(rivals.get(i), responses.get(i));
+        }
+    }
+
+    private List<StockCall> rivalsForTwoArticles(StockCall holder) {
+        String tea = holder.articles().get(0);
+        String rice = holder.articles().get(1);
+        return List.of(
+                StockCall.of(first, holder.caller(), tea, rice),
+                StockCall.of(last, holder.caller(), rice, tea),
+                StockCall.of(last, holder.caller(), tea, rice),
+                StockCall.of(first, holder.caller(), rice));
+    }
+
+    private void waitAfterAKnownKey() throws SQLException {
+        StockCall call = callOfUsedArticles(last, LOCKS_FIRST, 2);
+        traffic.run(StockCall.of(last, JOINED, call.articles().get(0)));
+        assertThat(queueAtLastLock(call)).isEqualTo(RETURNED);
+    }
+
+    /** A node that does not know the first key tries an insert, after which the check of that lock begins a snapshot. */
+    private void runOrRetryAtSecondLock() throws SQLException {
+        StockCall call = callOfUsedArticles(last, LOCKS_FIRST, 2);
+        retryIfRejected(call, queueAtLastLock(call));
     }
 
     private void waitForLastLock(Caller caller, int locks) throws SQLException {
-        assertThat(queueAtLastLock(callOfUsedArticles(caller, locks))).isEqualTo(RETURNED);
+        assertThat(queueAtLastLock(callOfUsedArticles(last, caller, locks))).isEqualTo(RETURNED);
+    }
+
+    private void rejectAtLastLock(Caller caller, int locks) throws SQLException {
+        StockCall call = callOfUsedArticles(last, caller, locks);
+        retryAfterRejection(call, queueAtLastLock(call));
+    }
+
+    private void retryIfRejected(StockCall call, String response) {
+        if (!response.equals(RETURNED)) {
+            retryAfterRejection(call, response);
+        }
     }
 
     /** The caller's snapshot has begun before the holder's commit. Its retry has a new one, and so runs. */
-    private void rejectAtLastLock(Caller caller, int locks) throws SQLException {
-        StockCall call = callOfUsedArticles(caller, locks);
-        assertThat(queueAtLastLock(call))
+    private void retryAfterRejection(StockCall call, String response) {
+        assertThat(response)
                 .startsWith(TransactionLostException.class.getName())
                 .contains("READ COMMITTED");
         traffic.run(call);
@@ -146,12 +194,12 @@ final class LockRecipes {
         traffic.queueBehind(StockCall.of(first, RECEIPT_IN_EJB, article), List.of(), List.of(delivery));
     }
 
-    private StockCall callOfUsedArticles(Caller caller, int count) throws SQLException {
+    private StockCall callOfUsedArticles(Http node, Caller caller, int count) throws SQLException {
         String[] articles = new String[count];
         for (int i = 0; i < count; i++) {
             articles[i] = usedArticle(caller);
         }
-        return StockCall.of(last, caller, articles);
+        return StockCall.of(node, caller, articles);
     }
 
     /** Only the first node has seen the key of this article. */

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 
 import io.idempotent.it.archive.shop.Shop;
-import io.idempotent.it.locks.app.UncheckedLock;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.PayaraMicroServer;
@@ -24,18 +23,21 @@ import io.idempotent.testing.archive.TestArchives;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicContainer;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
+import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
+
 /**
- * Runs waiting locks in EJBs on MariaDB at its default isolation, or on MySQL with {@code -Dmysqld}. The cases are in
+ * Runs waiting locks in EJBs on MariaDB, or on MySQL with {@code -Dmysqld}. The cases are in
  * {@link LockRecipes} and {@link LockUpgrade}. {@code RollingUpgradeIT} runs the latter on PostgreSQL.
  */
 @Tag("slow")
 class LocksIT {
-    private static final String SUPPRESSION = "idempotent.suppress-checks=" + UncheckedLock.class.getName() + ":735";
+    private static final String SUPPRESSION = "idempotent.suppress-checks=unchecked-lock:735";
+    private static final String READ_COMMITTED =
+            "set resources.jdbc-connection-pool.%s.transaction-isolation-level=read-committed";
 
     private final Deque<AutoCloseable> toClose = new ArrayDeque<>();
 
@@ -47,17 +49,26 @@ class LocksIT {
     }
 
     @TestFactory
-    List<DynamicTest> recipes_onTwoPayaraNodes() throws Exception {
-        Pool pool = Pool.of(TestDatabase.MARIADB, false, true);
-        LockTraffic traffic = opened(new LockTraffic(pool.url()));
-        List<Http> nodes = new ArrayList<>();
+    List<DynamicContainer> recipes_onTwoPayaraNodes() throws Exception {
+        Pool usual = Pool.of(TestDatabase.MARIADB, false, true);
+        Pool committed = Pool.of(TestDatabase.MARIADB, false, true).named("committed");
+        LockTraffic usualTraffic = opened(new LockTraffic(usual.url()));
+        LockTraffic committedTraffic = opened(new LockTraffic(committed.url()));
+        List<Http> usualNodes = new ArrayList<>();
+        List<Http> committedNodes = new ArrayList<>();
         for (String name : List.of("first", "second")) {
-            ServerProcess server = payara(name);
-            Deployment war = pack("stock", traffic, server.provide(pool), Libraries.core(), SUPPRESSION);
-            server.start(Map.of(), List.of(war));
-            nodes.add(new Http(server.address(war)));
+            ServerProcess server = payara(name, READ_COMMITTED.formatted(committed.name()));
+            Deployment usualWar = pack("usual", usualTraffic, server.provide(usual), Libraries.core(), SUPPRESSION);
+            Deployment committedWar =
+                    pack("committed", committedTraffic, server.provide(committed), Libraries.core(), "");
+            server.start(Map.of(), List.of(usualWar, committedWar));
+            usualNodes.add(new Http(server.address(usualWar)));
+            committedNodes.add(new Http(server.address(committedWar)));
         }
-        return new LockRecipes(traffic, nodes).cases();
+        return List.of(
+                dynamicContainer("REPEATABLE READ", new LockRecipes(usualTraffic, usualNodes).casesAtRepeatableRead()),
+                dynamicContainer(
+                        "READ COMMITTED", new LockRecipes(committedTraffic, committedNodes).casesAtReadCommitted()));
     }
 
     @TestFactory
@@ -71,7 +82,7 @@ class LocksIT {
             Deployment war = pack(pool.name(), traffic, server.provide(pool), Libraries.core(), SUPPRESSION);
             wars.add(war);
             LockRecipes recipes = new LockRecipes(traffic, List.of(new Http(server.address(war))));
-            cases.add(DynamicContainer.dynamicContainer(pool.name(), recipes.cases()));
+            cases.add(dynamicContainer(pool.name(), recipes.casesAtRepeatableRead()));
         }
         server.start(Map.of(), wars);
         return cases;
@@ -94,8 +105,8 @@ class LocksIT {
         lock.takeTurnsOn(new Http(server.address(first)), new Http(server.address(second)));
     }
 
-    private ServerProcess payara(String name) {
-        return opened(new PayaraMicroServer("Payara locks " + name, "payara-micro", Jdk.from(17)));
+    private ServerProcess payara(String name, String... setup) {
+        return opened(new PayaraMicroServer("Payara locks " + name, "payara-micro", Jdk.from(17), setup));
     }
 
     private static Deployment pack(String name, LockTraffic traffic, String datasource, Libraries jars, String setting)

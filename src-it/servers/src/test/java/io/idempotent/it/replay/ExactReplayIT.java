@@ -56,7 +56,13 @@ public class ExactReplayIT {
         try {
             Class<?> withAdapter = Class.forName(Contract.class.getPackageName() + ".package-info");
             return new Class<?>[] {
-                Hirings.class, Hiders.class, SalaryView.class, Disturbances.class, XmlPayslips.class, Contract.class, withAdapter
+                Hirings.class,
+                Hiders.class,
+                SalaryView.class,
+                Disturbances.class,
+                XmlPayslips.class,
+                Contract.class,
+                withAdapter
             };
         } catch (ClassNotFoundException missing) {
             throw new IllegalStateException(missing);
