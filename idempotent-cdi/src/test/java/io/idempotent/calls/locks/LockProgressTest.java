@@ -196,8 +196,8 @@ class LockProgressTest {
         String article = cluster.newArticle();
         Stock first = cluster.stock(0);
         Pause pause = new Pause();
-        Caller<Integer> running = pause.holds(() -> first.inTransaction(
-                () -> first.once(article, () -> pause.before(() -> first.addOne(article)))));
+        Caller<Integer> running = pause.holds(() ->
+                first.inTransaction(() -> first.once(article, () -> pause.before(() -> first.addOne(article)))));
         boolean mayAbort = setup == Cluster.Setup.SNAPSHOT_ISOLATION && race.before() == Before.READ;
 
         List<Optional<Integer>> results = runTogether(

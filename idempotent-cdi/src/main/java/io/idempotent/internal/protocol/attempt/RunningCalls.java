@@ -43,12 +43,10 @@ public final class RunningCalls {
 
     /** Removes the attempts that have lost their key or exceeded {@code maximumHold}, since they may never end. */
     public void dropAbandoned() {
-        for (Attempt attempt : attempts) {
-            if (!attempt.isRenewable()) {
-                attempts.remove(attempt);
-                onEnd.accept(attempt);
-            }
-        }
+        List<Attempt> abandoned =
+                attempts.stream().filter(attempt -> !attempt.isRenewable()).toList();
+        abandoned.forEach(attempts::remove);
+        abandoned.forEach(onEnd);
     }
 
     /**

@@ -9,7 +9,8 @@ import java.util.Optional;
 /** What the command line asks to measure. Maven passes an option that is not set as an empty string. */
 final class Selection {
     /** The parts whose figures the manual publishes. */
-    private static final String PUBLISHED = "inbox,async-commit,scale,redis,front,locks,cors,features,server,memory,startup";
+    private static final String PUBLISHED =
+            "inbox,async-commit,scale,redis,front,locks,cors,features,server,memory,startup";
 
     private Selection() {}
 
