@@ -136,12 +136,11 @@ final class StoreClient {
             return claimIn(store, call, Owner.fresh());
         }
         Reservation wanted = call.reservation(Owner.fresh());
-        boolean isLock = call.definition().isLock();
         Optional<InPlaceClaims> inPlace = findInPlaceClaims(call, watch.get());
-        if (inPlace.isPresent() && (isLock || seen.get().oldRow().isPresent())) {
+        if (inPlace.isPresent()) {
             // A duplicate runs only if the earlier calls have had no effect, so its snapshot misses none of their
             // writes.
-            SnapshotRule rule = isLock ? LockClaims.ruleOf(call) : new SnapshotRule.Ignore();
+            SnapshotRule rule = call.definition().isLock() ? LockClaims.ruleOf(call) : new SnapshotRule.Ignore();
             return inPlace.get()
                     .claimSighted(seen.get(), wanted, call.completionAtClaim(clock), rule)
                     .orElse(UnknownEnd.IN_PROGRESS);
