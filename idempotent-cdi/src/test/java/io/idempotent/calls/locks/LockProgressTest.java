@@ -175,7 +175,7 @@ class LockProgressTest {
         List<Optional<Integer>> results = runTogether(
                 race,
                 article,
-                mayDuplicateBeStale(race),
+                mayDuplicateBeRejected(race, isFirstJoined),
                 pause::release,
                 stock -> stock.once(article, () -> stock.addOne(article)));
 
@@ -349,10 +349,10 @@ class LockProgressTest {
 
     /**
      * Lets all callers take their first step, and then ask at once. Returns each caller's result, which is empty if it
-     * was rightly rejected for a stale snapshot.
+     * has lost its transaction, and was allowed to.
      */
     private List<Optional<Integer>> runTogether(
-            Race race, String article, boolean mayBeStale, Step whenAllAsk, Use<Integer> use) throws Exception {
+            Race race, String article, boolean mayBeRejected, Step whenAllAsk, Use<Integer> use) throws Exception {
         CountDownLatch ready = new CountDownLatch(race.callers());
         List<Caller<Integer>> callers = new ArrayList<>();
         for (int caller = 0; caller < race.callers(); caller++) {
@@ -370,7 +370,7 @@ class LockProgressTest {
         whenAllAsk.take();
         List<Optional<Integer>> results = new ArrayList<>();
         for (int caller = 0; caller < race.callers(); caller++) {
-            results.add(outcomeOf(callers.get(caller), race.joined().includes(caller) && mayBeStale));
+            results.add(outcomeOf(callers.get(caller), race.joined().includes(caller) && mayBeRejected));
         }
         return results;
     }
@@ -382,24 +382,31 @@ class LockProgressTest {
         return cluster.hasSnapshots() && hasSnapshot;
     }
 
-    /** A duplicate reads past its snapshot, unless the database aborts its transaction for that. */
-    private boolean mayDuplicateBeStale(Race race) {
+    /**
+     * A duplicate reads past its snapshot, unless the database aborts its transaction for that. And a portable claim
+     * must roll back if a reservation takes the key while the claim tests the lock, because it may have locked that row.
+     */
+    private boolean mayDuplicateBeRejected(Race race, boolean isFirstJoined) {
+        if (database.isPortable()) {
+            return isFirstJoined && race.joined() == Joined.MIXED;
+        }
         boolean mayAbort = setup == Cluster.Setup.SNAPSHOT_ISOLATION && race.before() == Before.READ;
         return cluster.hasSnapshots() && (mayAbort || !cluster.isInnoDb());
     }
 
-    private <T> Optional<T> outcomeOf(Caller<T> caller, boolean mayBeStale) throws Exception {
+    private <T> Optional<T> outcomeOf(Caller<T> caller, boolean mayBeRejected) throws Exception {
         try {
             return Optional.of(caller.get());
         } catch (TransactionLostException rejected) {
-            if (!mayBeStale) {
+            if (!mayBeRejected) {
                 throw rejected;
             }
-            assertThat(rejected).hasMessageContaining("READ COMMITTED");
+            assertThat(rejected)
+                    .hasMessageContaining(cluster.hasSnapshots() ? "READ COMMITTED" : "The method did not run");
             return Optional.empty();
         } catch (SQLTransactionRollbackException conflict) {
             // H2 takes a snapshot of each table, and itself rejects the work's update of a row that has changed since.
-            if (!mayBeStale || database != TestDatabase.H2) {
+            if (!mayBeRejected || database != TestDatabase.H2) {
                 throw conflict;
             }
             return Optional.empty();
