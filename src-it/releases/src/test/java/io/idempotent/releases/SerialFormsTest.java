@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.UUID;
 
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Provider;
@@ -251,6 +252,10 @@ class SerialFormsTest {
             return "text";
         } else if (type == boolean.class) {
             return true;
+        } else if (type == long.class) {
+            return 1L;
+        } else if (type == UUID.class) {
+            return new UUID(1, 1);
         } else if (type.isEnum()) {
             return type.getEnumConstants()[0];
         } else if (type.isAssignableFrom(SQLException.class)) {
