@@ -219,13 +219,17 @@ class WaitingLockTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, false", "0, true", "1, false", "1, true"})
-    void waiterThatGivesUp_delaysNobody_andCommits(int holdersNode, boolean isJoined) throws Exception {
+    @CsvSource({
+        "true, 0, false", "true, 0, true", "true, 1, false", "true, 1, true",
+        "false, 0, false", "false, 0, true", "false, 1, false", "false, 1, true"
+    })
+    void waiterThatGivesUp_delaysNobody_andCommits(boolean wasFirstUseJoined, int holdersNode, boolean isJoined)
+            throws Exception {
         String article = cluster.newArticle();
         String written = cluster.newArticle();
         Stock holding = cluster.stock(holdersNode);
         Callable<Integer> addOne = () -> stock.awaitBriefly(article, () -> stock.addOne(article));
-        stock.inTransaction(addOne);
+        assertThat(wasFirstUseJoined ? stock.inTransaction(addOne) : addOne.call()).isOne();
         Pause held = new Pause();
         Pause open = new Pause();
         Callable<Integer> call = () -> holding.awaitBriefly(article, () -> held.before(() -> holding.addOne(article)));

@@ -67,15 +67,20 @@ final class DuplicateWait {
     /**
      * Returns the call's place in the line for its key. The callers of a lock line up so that none is overtaken.
      * Duplicates line up only inside a transaction of the store's database, where their claims could block each other.
+     *
+     * <p>A call that may claim its key in a custom store stands in no line. Its snapshot could hide that the key is free,
+     * and it would then hold up the calls behind it.
      */
     Place enterLine(Call call, boolean isInTransaction) {
         Definition definition = call.definition();
         if (!definition.waitsInTransaction() || definition.hasPeriod()) {
             return Place.None.INSTANCE;
         }
-        boolean linesUp = definition.isLock()
-                || (isInTransaction && RecordWatch.of(call.operation().store()).isPresent());
-        if (!linesUp || mayBeKeyOfAnotherDatabase(call)) {
+        boolean mayClaim = isInTransaction && call.operation().recordsInTransaction();
+        boolean linesUp = RecordWatch.of(call.operation().store()).isPresent()
+                ? (definition.isLock() || isInTransaction) && !routesByThread(call)
+                : definition.isLock() && !mayClaim;
+        if (!linesUp) {
             return Place.None.INSTANCE;
         }
         Place place = lines.enter(call.digest(), definition.isLock());
@@ -86,12 +91,11 @@ final class DuplicateWait {
         return place;
     }
 
-    /** Without a tenant in the digest, equal digests are different keys if the datasource routes by the thread. */
-    private static boolean mayBeKeyOfAnotherDatabase(Call call) {
-        return call.origin().tenant().isEmpty()
-                && TransactionGuard.of(call.operation().store())
-                        .filter(guard -> !guard.hasFixedRoute())
-                        .isPresent();
+    /** If the datasource routes by the thread, equal digests can be the keys of different databases. */
+    private static boolean routesByThread(Call call) {
+        return TransactionGuard.of(call.operation().store())
+                .filter(guard -> !guard.hasFixedRoute())
+                .isPresent();
     }
 
     /** Reserves the key, and waits if the reply shows a call that is worth waiting for. Returns the last reply. */

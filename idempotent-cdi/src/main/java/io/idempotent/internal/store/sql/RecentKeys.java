@@ -43,6 +43,10 @@ final class RecentKeys {
         return hasRow.getOrDefault(digest, false) ? KeyHint.REPEATED : hint;
     }
 
+    boolean contains(Digest digest) {
+        return hasRow.containsKey(digest);
+    }
+
     void replied(Acquisition reply) {
         lastWasDuplicate = !(reply instanceof Acquisition.Acquired);
     }

@@ -33,6 +33,7 @@ final class SqlInPlaceClaims implements InPlaceClaims {
 
     private final SqlStore store;
     private final RowClaims statements;
+    private final RecentKeys recentKeys;
     private final Map<Digest, KnownRow> knownRows = LruMaps.create(MAX_KEYS);
 
     /**
@@ -46,24 +47,31 @@ final class SqlInPlaceClaims implements InPlaceClaims {
         boolean exists() {
             return System.nanoTime() - expiresAt < 0;
         }
+
+        boolean awaitsCommit() {
+            return expiresAt != expiresAfterCommit;
+        }
     }
 
-    SqlInPlaceClaims(SqlStore store, RowClaims statements) {
+    SqlInPlaceClaims(SqlStore store, RowClaims statements, RecentKeys recentKeys) {
         this.store = store;
         this.statements = statements;
+        this.recentKeys = recentKeys;
     }
 
     @Override
     public Optional<Sighting> prepare(Reservation reservation) {
         SqlRecordWatch watch = new SqlRecordWatch(store);
-        return watch.read(reservation, row -> watch.isUnlocked(row, reservation.digest()) && retire(row));
+        return watch.read(
+                reservation,
+                row -> needsRetirement(row)
+                        ? store.database().inNewTransaction(session -> statements.retire(session, row))
+                        : watch.isUnlocked(row, reservation.digest()));
     }
 
     /** Leaves a row alone that notes child keys, because a reservation that replaced it would lose that note. */
-    private boolean retire(Row row) throws Exception {
-        return row.fence().isLast()
-                || row.childKeyUse().isPresent()
-                || store.database().inNewTransaction(session -> statements.retire(session, row));
+    private static boolean needsRetirement(Row row) {
+        return !row.fence().isLast() && row.childKeyUse().isEmpty();
     }
 
     @Override
@@ -73,7 +81,9 @@ final class SqlInPlaceClaims implements InPlaceClaims {
                     .map(own -> new OldRow(own.id(), reservation.owner()))
                     .or(() -> findKnownRow(reservation.digest()));
             if (row.isEmpty()) {
-                return statements.insertRetired(session, claim);
+                return expectsUnknownRow(reservation.digest())
+                        ? Optional.empty()
+                        : statements.insertRetired(session, claim);
             }
             Optional<Acquisition> reply = statements.takeOver(session, claim, row.get(), rule);
             if (reply.isEmpty()) {
@@ -81,6 +91,16 @@ final class SqlInPlaceClaims implements InPlaceClaims {
             }
             return reply;
         });
+    }
+
+    /**
+     * Returns whether the key probably has a row, which a reservation has written or an open claim has taken over. An
+     * insert would be rejected, and leave a shared lock that keeps reservations from replacing the row until the
+     * caller's transaction ends.
+     */
+    private boolean expectsUnknownRow(Digest digest) {
+        KnownRow known = knownRows.get(digest);
+        return known == null ? recentKeys.contains(digest) : known.awaitsCommit();
     }
 
     private Optional<OldRow> findKnownRow(Digest digest) {
@@ -143,6 +163,11 @@ final class SqlInPlaceClaims implements InPlaceClaims {
                         known != null && known.exists() && known.row().id() == row.id()
                                 ? new KnownRow(row, known.expiresAt(), expiresAt)
                                 : new KnownRow(row, System.nanoTime(), expiresAt));
+    }
+
+    /** Notes that a reservation has the key, and so has replaced its retired row. */
+    void forget(Digest digest) {
+        knownRows.remove(digest);
     }
 
     /** Notes that the transaction of an attempt has committed. */

@@ -61,7 +61,7 @@ public final class SqlStore implements DatabaseStore {
     /** Creates a store on a database that already has the library's tables. */
     public SqlStore(SqlDatabase database) {
         this.database = database;
-        this.inPlaceClaims = database.dialect().rowClaims().map(rows -> new SqlInPlaceClaims(this, rows));
+        this.inPlaceClaims = database.dialect().rowClaims().map(rows -> new SqlInPlaceClaims(this, rows, recentKeys));
     }
 
     @Override
@@ -85,6 +85,9 @@ public final class SqlStore implements DatabaseStore {
         Acquisition reply = new SqlAcquisition(database, reservation, use -> earlierUses.put(reservation.owner(), use))
                 .run(() -> database.dialect().readsFirst(refined, false, database::isSerializable));
         recentKeys.replied(reply);
+        if (reply instanceof Acquisition.Acquired) {
+            inPlaceClaims.ifPresent(claims -> claims.forget(reservation.digest()));
+        }
         return countIfAcquired(reply);
     }
 

@@ -5,10 +5,12 @@ package io.idempotent.internal.protocol.call;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -17,6 +19,7 @@ import io.idempotent.KeyReusedException;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.WhenInProgress;
+import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.protocol.store.CustomStore;
@@ -53,6 +56,10 @@ class WaitingClaimsTest {
     private final LogBook log = LogBook.open();
 
     private Call waitingCall(Fingerprint fingerprint) {
+        return waitingCall(fingerprint, WhenSucceeded.REPLAY);
+    }
+
+    private Call waitingCall(Fingerprint fingerprint, WhenSucceeded whenSucceeded) {
         InvocationHandler handler = (self, method, arguments) -> {
             if (waited().toSeconds() > 0) {
                 afterASecond.run();
@@ -68,7 +75,7 @@ class WaitingClaimsTest {
                 new CustomStore((IdempotencyStore) bean),
                 plain.operation().outcomes(),
                 TransactionBoundary.CALLERS,
-                Map.of("whenInProgress", WhenInProgress.WAIT, "waitLimit", "12s"));
+                Map.of("whenInProgress", WhenInProgress.WAIT, "waitLimit", "12s", "whenSucceeded", whenSucceeded));
         return new Call(operation, plain.digest(), fingerprint, plain.origin());
     }
 
@@ -126,6 +133,26 @@ class WaitingClaimsTest {
         assertThatThrownBy(() -> duplicate(call)).isInstanceOf(OperationInProgressException.class);
 
         assertThat(waited()).hasSeconds(12);
+    }
+
+    @Test
+    void callerWhoseSnapshotHidesThatALockIsFree_holdsUpNoLaterCaller() {
+        Call lock = waitingCall(Fingerprint.NONE, WhenSucceeded.RUN_AGAIN);
+        List<Duration> waitsOfLaterCallers = new ArrayList<>();
+        database.takeSnapshot();
+        afterASecond = () -> {
+            afterASecond = () -> {};
+            store.release(first);
+            Duration before = waited();
+            FutureTask<Object> later = new FutureTask<>(() -> application.plain(StagedApplication.with(lock, TransactionBoundary.NOT_SUPPORTED), () -> "ran"));
+            new Thread(later).start();
+            assertThat(later).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("ran");
+            waitsOfLaterCallers.add(waited().minus(before));
+        };
+
+        assertThatThrownBy(() -> duplicate(lock)).isInstanceOf(OperationInProgressException.class);
+
+        assertThat(waitsOfLaterCallers).containsExactly(Duration.ZERO);
     }
 
     @Test

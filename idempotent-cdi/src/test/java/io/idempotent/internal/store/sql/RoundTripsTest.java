@@ -23,6 +23,7 @@ import io.idempotent.IdempotentOperation;
 import io.idempotent.KeyedCall;
 import io.idempotent.Recovery;
 import io.idempotent.WhenInProgress;
+import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.protocol.store.KeyHint;
 import io.idempotent.internal.store.sql.schema.FeatureProbes;
 import io.idempotent.internal.tx.ContainerTransactions;
@@ -212,6 +213,53 @@ class RoundTripsTest extends Samples {
             assertThat(proxy.fewest(() -> book.runBatch(keys(50), book::key, item -> {})) - (plain - 1))
                     .as("one chunk, and with MariaDB's driver the read that confirms the batch's own commit")
                     .isEqualTo(overhead + (isMySql ? 5 : 2 + 1));
+        }
+    }
+
+    /**
+     * The lists have the round trips that an uncontended lock adds in a transaction of its own and then in its caller's,
+     * each for a new and for a used key. The last number is that of two calls, one of each kind, with one used key.
+     */
+    @ParameterizedTest
+    @DatabaseSource({
+        "POSTGRESQL, WAIT, 3 4 2 6 13, ",
+        "POSTGRESQL, REJECT, 3 4 2 6 13, ",
+        "MARIADB, WAIT, 5 6 4 7 23, 7 8 6 7 25",
+        "MARIADB, REJECT, 5 6 3 7 13, 7 8 6 10 18"
+    })
+    void uncontendedLock_takesTheExpectedRoundTrips(
+            TestDatabase database, WhenInProgress whenInProgress, String expected, String onMySql) throws Exception {
+        try (TripCounter proxy = new TripCounter(database.newUrl());
+                Application application = Application.start(
+                        database, JtaServer.pool(proxy.url(), 5), Map.of("idempotent.datasource", "default"))) {
+            ContainerTransactions caller = application.bean(ContainerTransactions.class);
+            IdempotentOperation<Void> lock = application
+                    .bean(Idempotency.class)
+                    .operation("lock")
+                    .whenSucceeded(WhenSucceeded.RUN_AGAIN)
+                    .whenInProgress(whenInProgress)
+                    .build();
+            application.execute("CREATE TABLE ledger (entry INTEGER)");
+            KeyedCall.Action work = () -> application.execute("INSERT INTO ledger VALUES (1)");
+            int plain = proxy.fewest(() -> joined(caller, work));
+            JtaServer.Action reserve = () -> lock.key("reserved").run(work);
+            JtaServer.Action claim = () -> joined(caller, () -> lock.key("claimed").run(work));
+            JtaServer.Action alternate = () -> {
+                lock.key("both").run(work);
+                joined(caller, () -> lock.key("both").run(work));
+            };
+            for (JtaServer.Action firstUse : List.of(reserve, claim, alternate)) {
+                firstUse.run();
+            }
+
+            Stream<Integer> found = Stream.of(
+                    proxy.fewest(() -> lock.key(UUID.randomUUID()).run(work)) - plain,
+                    proxy.fewest(reserve) - plain,
+                    proxy.fewest(() -> joined(caller, () -> lock.key(UUID.randomUUID()).run(work))) - plain,
+                    proxy.fewest(claim) - plain,
+                    proxy.fewest(alternate) - 2 * plain);
+
+            assertThat(found.map(String::valueOf)).containsExactly((database.isMySql() ? onMySql : expected).split(" "));
         }
     }
 

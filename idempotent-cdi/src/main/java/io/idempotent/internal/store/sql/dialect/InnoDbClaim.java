@@ -63,6 +63,12 @@ class InnoDbClaim extends StandardClaim {
         return super.delete(row);
     }
 
+    /** Returns false, because a claim can update a row in place although it is newer than the snapshot. */
+    @Override
+    boolean isLockOutOfSight(Row inSnapshot) {
+        return false;
+    }
+
     /** Ignores the row's owner, because InnoDB would keep its lock even if such a condition failed. */
     @Override
     boolean lockRow(Row row) throws SQLException {

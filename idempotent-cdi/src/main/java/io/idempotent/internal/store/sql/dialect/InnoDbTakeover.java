@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.dialect;
 
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -28,15 +29,20 @@ import io.idempotent.spi.Acquisition;
  * there nor waits for the shared lock that a rejected insert has left.
  */
 final class InnoDbTakeover {
-    private static final String BY_ID = """
-            SELECT r.id, r.attempt, r.state, r.owner, r.fingerprint, r.recovery, r.result,
-              <<2:r.fingerprint_by_name|{no_fingerprint}>> AS second_fingerprint, r.expires_at - {now} AS retention_left
-            FROM {reservation} r FORCE INDEX (PRIMARY) WHERE r.id = :id AND r.digest = :digest""";
-
-    private static final Sql READ = Sql.of(Locks.NONE, BY_ID);
-
     /** Does not wait, because two locks in opposite order would then deadlock, and roll a caller back. */
-    private static final Sql LOCK = Sql.of(Locks.NONE, BY_ID + " FOR UPDATE NOWAIT");
+    private static final String LOCKED_ROW =
+            " FROM {reservation} r FORCE INDEX (PRIMARY) WHERE r.id = :id AND r.digest = :digest FOR UPDATE NOWAIT";
+
+    private static final Sql LOCK = Sql.of(Locks.NONE, "SELECT {columns_without_lease}, NULL AS seen" + LOCKED_ROW);
+
+    /**
+     * Also returns the row's state in the transaction's snapshot, if the row has the same owner there. FOR UPDATE does
+     * not apply to the subquery, which runs only once the row is locked.
+     */
+    private static final Sql LOCK_AND_COMPARE = Sql.of(Locks.NONE, """
+            SELECT {columns_without_lease},
+              (SELECT s.state FROM {reservation} s FORCE INDEX (PRIMARY) WHERE s.id = r.id AND s.owner = r.owner) AS seen
+            """ + LOCKED_ROW);
 
     /** Leaves the attempt number alone, because a claim has no fencing token. */
     private static final String UPDATE = """
@@ -54,7 +60,7 @@ final class InnoDbTakeover {
 
     private static final Sql UPDATE_ABANDONED = Sql.of(Locks.SEVERAL, UPDATE + " AND {absent}");
 
-    static final List<Sql> STATEMENTS = List.of(READ, LOCK, UPDATE_ENDED, UPDATE_ABANDONED);
+    static final List<Sql> STATEMENTS = List.of(LOCK, LOCK_AND_COMPARE, UPDATE_ENDED, UPDATE_ABANDONED);
 
     private final Dialect dialect;
     private final Session session;
@@ -68,7 +74,14 @@ final class InnoDbTakeover {
 
     /** The result of trying to lock the row. */
     private sealed interface Locking {
-        record Locked(Row row) implements Locking {}
+        /** The state is that of the row's owner in the snapshot, if the query has looked for it and found it. */
+        record Locked(Row row, Optional<State> inSnapshot) implements Locking {
+            static Locking read(ResultSet found) throws SQLException {
+                return new Locked(
+                        Row.readWithoutLease(found),
+                        Optional.ofNullable(found.getString("seen")).map(State::of));
+            }
+        }
 
         record Busy() implements Locking {}
 
@@ -80,7 +93,7 @@ final class InnoDbTakeover {
         if (rule instanceof SnapshotRule.Reject reject) {
             return runUnlessStale(old, reject);
         }
-        Locking locking = lock(old);
+        Locking locking = lock(LOCK, old);
         return locking instanceof Locking.Locked locked ? Optional.of(take(locked.row(), old)) : replyTo(locking);
     }
 
@@ -91,8 +104,7 @@ final class InnoDbTakeover {
      */
     private Optional<Acquisition> runUnlessStale(OldRow old, SnapshotRule.Reject rule) throws SQLException {
         InnoDbSavepoint start = InnoDbSavepoint.setForClaim(session);
-        Locking first = lock(old);
-        Optional<Row> inSnapshot = first instanceof Locking.Locked ? read(READ, old) : Optional.empty();
+        Locking first = lock(LOCK_AND_COMPARE, old);
         start.rollBack(session);
         if (!(first instanceof Locking.Locked current)) {
             return replyTo(first);
@@ -100,11 +112,11 @@ final class InnoDbTakeover {
         if (!mayBeFree(current.row(), old)) {
             return Optional.of(UnknownEnd.IN_PROGRESS);
         }
-        if (!inSnapshot.map(Row::owner).equals(Optional.of(current.row().owner()))) {
+        if (current.inSnapshot().isEmpty()) {
             return Optional.of(StaleSnapshotException.ofChangedRow(old));
         }
         Optional<Acquisition> reply = run(old, new SnapshotRule.Ignore());
-        boolean missesCommit = inSnapshot.orElseThrow().state() == State.IN_PROGRESS
+        boolean missesCommit = current.inSnapshot().get() == State.IN_PROGRESS
                 && current.row().state() == State.RELEASED_BY_COMMIT;
         if (missesCommit && reply.orElse(UnknownEnd.IN_PROGRESS) instanceof Acquisition.Acquired) {
             rule.onStaleRun().run();
@@ -116,21 +128,17 @@ final class InnoDbTakeover {
         return failed instanceof Locking.Gone ? Optional.empty() : Optional.of(UnknownEnd.IN_PROGRESS);
     }
 
-    private Locking lock(OldRow old) throws SQLException {
+    private Locking lock(Sql query, OldRow old) throws SQLException {
+        Parameters row =
+                Parameters.of("id", old.id()).and("digest", claim.reservation().digest());
         try {
-            return read(LOCK, old).<Locking>map(Locking.Locked::new).orElseGet(Locking.Gone::new);
+            return session.first(query, Locking.Locked::read, row).orElseGet(Locking.Gone::new);
         } catch (SQLException failure) {
             if (dialect.fault(failure) == Fault.LOCKED) {
                 return new Locking.Busy();
             }
             throw failure;
         }
-    }
-
-    private Optional<Row> read(Sql query, OldRow old) throws SQLException {
-        Parameters row =
-                Parameters.of("id", old.id()).and("digest", claim.reservation().digest());
-        return session.first(query, Row::readWithoutLease, row);
     }
 
     /** A row that is not released counts as free only if it still belongs to the attempt that was seen to be expired. */

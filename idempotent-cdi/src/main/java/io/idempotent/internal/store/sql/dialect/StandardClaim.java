@@ -147,13 +147,12 @@ class StandardClaim {
 
     /**
      * Returns whether a released lock will look held for the rest of this transaction, whose snapshot shows a running
-     * call. Only a dialect that claims in place can change a row that is newer than the snapshot.
+     * call.
      */
-    private boolean isLockOutOfSight(Row inSnapshot) throws SQLException {
+    boolean isLockOutOfSight(Row inSnapshot) throws SQLException {
         return claim.isLock()
                 && claim.released().isPresent()
                 && inSnapshot.state() == State.IN_PROGRESS
-                && dialect.rowClaims().isEmpty()
                 && session.connection().getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED;
     }
 

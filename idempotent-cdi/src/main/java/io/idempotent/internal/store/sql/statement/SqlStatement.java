@@ -55,8 +55,7 @@ public enum SqlStatement implements Sql {
 
     /** Reads what {@code Row.readWithoutLease} needs. */
     READ_WITHOUT_LEASE(Locks.NONE, """
-            SELECT r.id, r.attempt, r.state, r.owner, r.fingerprint, r.recovery, r.result,
-              <<2:r.fingerprint_by_name|{no_fingerprint}>> AS second_fingerprint, r.expires_at - {now} AS retention_left
+            SELECT {columns_without_lease}
             FROM {reservation} r WHERE r.digest = :digest"""),
 
     READ(Locks.NONE, """
@@ -256,6 +255,9 @@ public enum SqlStatement implements Sql {
             Map.entry("reserved_times", "{now}, {now} + :lease, {reserved_expiry}"),
             Map.entry("claim_times", "{now}, {now}, {now}, {now} + :retention"),
             Map.entry("row_columns", ROW_COLUMNS),
+            Map.entry("columns_without_lease", """
+                    r.id, r.attempt, r.state, r.owner, r.fingerprint, r.recovery, r.result,
+                      <<2:r.fingerprint_by_name|{no_fingerprint}>> AS second_fingerprint, r.expires_at - {now} AS retention_left"""),
             Map.entry("no_fingerprint", "NULL"),
             Map.entry("reserved_expiry", "GREATEST({now} + :retention, :min_expiry)"),
             Map.entry(
