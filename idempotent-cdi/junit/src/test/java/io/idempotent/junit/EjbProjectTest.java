@@ -106,6 +106,53 @@ class EjbProjectTest extends AbstractProjectTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"REQUIRED, false", "SUPPORTS, false", "REQUIRES_NEW, true"})
+    void singleton_observesItsOwnEventAfterTheCommit(String attribute, boolean hasTransaction) throws IOException {
+        compile("""
+                @Singleton class Till {
+                    @Inject Event<java.util.List<Boolean>> sales;
+                    @Resource jakarta.transaction.TransactionSynchronizationRegistry registry;
+                    public java.util.List<Boolean> run() {
+                        var cache = new java.util.ArrayList<Boolean>() {};
+                        sales.fire(cache);
+                        return cache;
+                    }
+                    @TransactionAttribute(TransactionAttributeType.%s)
+                    public void update(@Observes(during = TransactionPhase.AFTER_SUCCESS) java.util.List<Boolean> cache) {
+                        cache.add(registry.getTransactionStatus() == jakarta.transaction.Status.STATUS_ACTIVE);
+                    }
+                }
+                class Selling extends WithEjbs {
+                    @Test void run(Till till) { Assertions.assertEquals(java.util.List.of(%s), till.run()); }
+                }
+                """.formatted(attribute, hasTransaction));
+
+        assertPasses("Selling");
+    }
+
+    @Test
+    void injectionServiceOfTheProject_staysInPlace_withoutSessionBeans() throws IOException {
+        write("target/classes/META-INF/services/org.jboss.weld.bootstrap.api.Service", "shop.Selling$Filler");
+        compile("""
+                @IdempotentTest class Selling {
+                    boolean isFilled;
+                    @Test void run() { Assertions.assertTrue(isFilled); }
+                    public static class Filler implements org.jboss.weld.injection.spi.InjectionServices {
+                        public <T> void aroundInject(org.jboss.weld.injection.spi.InjectionContext<T> injection) {
+                            if (injection.getTarget() instanceof Selling test) { test.isFilled = true; }
+                            injection.proceed();
+                        }
+                        public <T> void registerInjectionTarget(
+                                jakarta.enterprise.inject.spi.InjectionTarget<T> target, jakarta.enterprise.inject.spi.AnnotatedType<T> type) {}
+                        public void cleanup() {}
+                    }
+                }
+                """);
+
+        assertPasses("Selling");
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             @Singleton | REQUIRES_NEW | assertNotEquals
             @Singleton | REQUIRED     | assertEquals

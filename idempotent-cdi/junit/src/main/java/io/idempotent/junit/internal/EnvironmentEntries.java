@@ -7,6 +7,7 @@ import java.lang.reflect.Field;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import jakarta.annotation.Priority;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.InjectionTarget;
@@ -20,7 +21,9 @@ import org.w3c.dom.Element;
  * Lets the field of an environment entry without a value keep its initial value, as on a server. Weld sets every
  * {@code @Resource}, so such a field is injected with the value that it already has. Weld accepts only one
  * {@link InjectionServices}; if session beans run, {@link EjbReferences} is that service, and calls this class.
+ * Otherwise, the low priority lets a service of the project take the place of this one.
  */
+@Priority(0)
 final class EnvironmentEntries implements InjectionServices {
     private static final Set<Class<?>> TYPES = Set.of(
             String.class,
@@ -55,7 +58,11 @@ final class EnvironmentEntries implements InjectionServices {
     static boolean isEntryWithoutValue(Field field) {
         Resource resource = field.getAnnotation(Resource.class);
         Class<?> boxed = MethodType.methodType(field.getType()).wrap().returnType();
-        return resource != null && (boxed.isEnum() || TYPES.contains(boxed)) && !hasValue(field, resource);
+        // There is no target if a service of the project injects the object.
+        return TARGET.get() != null
+                && resource != null
+                && (boxed.isEnum() || TYPES.contains(boxed))
+                && !hasValue(field, resource);
     }
 
     /** A name such as {@code java:app/currency} is shared, so another module or the server can give it a value. */

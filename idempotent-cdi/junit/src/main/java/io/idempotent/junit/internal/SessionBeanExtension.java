@@ -14,6 +14,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Shutdown;
 import jakarta.enterprise.event.Startup;
+import jakarta.enterprise.event.TransactionPhase;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.Annotated;
 import jakarta.enterprise.inject.spi.AnnotatedType;
@@ -23,6 +24,7 @@ import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
 import jakarta.enterprise.inject.spi.ProcessBeanAttributes;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
 import jakarta.enterprise.inject.spi.ProcessProducer;
+import jakarta.enterprise.inject.spi.ProcessSyntheticObserverMethod;
 import jakarta.enterprise.util.AnnotationLiteral;
 import jakarta.interceptor.ExcludeClassInterceptors;
 import jakarta.interceptor.Interceptors;
@@ -111,9 +113,21 @@ class SessionBeanExtension implements Extension {
     /** Weld would take an event that a bean fires to itself for a self-invocation, and skip the observer's attribute. */
     <T> void interceptObserver(@Observes ProcessObserverMethod<T, ?> found, BeanManager container) {
         var observer = found.getObserverMethod();
-        if (!observer.isAsync() && beans.find(observer.getBeanClass()).isPresent()) {
-            container.getExtension(InterceptedObservers.class).ensureInterception(found, container);
+        if (!observer.isAsync() && !(found instanceof ProcessSyntheticObserverMethod)) {
+            beans.find(observer.getBeanClass())
+                    .filter(bean -> !joinsCompletedTransaction(found, bean))
+                    .ifPresent(any ->
+                            container.getExtension(InterceptedObservers.class).ensureInterception(found, container));
         }
+    }
+
+    /** The interceptor would reject such an observer, although it is correct if it only updates a cache, for example. */
+    private boolean joinsCompletedTransaction(ProcessObserverMethod<?, ?> found, SessionBean bean) {
+        TransactionPhase phase = found.getObserverMethod().getTransactionPhase();
+        return phase != TransactionPhase.IN_PROGRESS
+                && phase != TransactionPhase.BEFORE_COMPLETION
+                && beans.joinsCompletedTransaction(
+                        bean.findAttribute(found.getAnnotatedMethod().getJavaMember()));
     }
 
     void addServices(@Observes AfterBeanDiscovery container) {

@@ -90,10 +90,14 @@ final class SessionBeans {
     }
 
     /** WildFly lets such a call join the completed transaction. Payara, which has EclipseLink, begins a new one. */
-    void requireSupportAfterCompletion(SessionBean bean, TransactionAttributeType attribute) {
+    boolean joinsCompletedTransaction(TransactionAttributeType attribute) {
         boolean joins =
                 attribute == TransactionAttributeType.REQUIRED || attribute == TransactionAttributeType.SUPPORTS;
-        if (joins && !options.usesEclipseLink()) {
+        return joins && !options.usesEclipseLink();
+    }
+
+    void requireSupportAfterCompletion(SessionBean bean, TransactionAttributeType attribute) {
+        if (joinsCompletedTransaction(attribute)) {
             throw unsupported.reject(bean.ejbClass().getName() + " is called with " + attribute
                     + " after its caller's transaction has ended, for example as an AFTER_SUCCESS observer. On WildFly,"
                     + " its writes would be lost. Give the method REQUIRES_NEW or NOT_SUPPORTED. "
