@@ -13,11 +13,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.store.sql.Dialect;
+import io.idempotent.internal.store.sql.dialect.Dialects;
 import io.idempotent.internal.store.sql.schema.ReportedUrl;
 import org.jspecify.annotations.Nullable;
 
@@ -132,9 +135,14 @@ final class TableChecksums {
     private static String identify(Connection connection) throws SQLException {
         DatabaseMetaData database = connection.getMetaData();
         // The whole URL counts, because a parameter can select the database. A generated one differs for each
-        // connection.
-        String url = ReportedUrl.read(database).isEmpty() ? "" : database.getURL();
-        return url + " " + database.getUserName() + " " + connection.getCatalog();
+        // connection, so the server is asked for its name instead.
+        String server = ReportedUrl.read(database).isEmpty() ? readServerName(connection) : database.getURL();
+        return server + " " + database.getUserName() + " " + connection.getCatalog();
+    }
+
+    private static String readServerName(Connection connection) throws SQLException {
+        Optional<Dialect> dialect = Dialects.find(connection.getMetaData().getDatabaseProductName());
+        return dialect.isPresent() ? dialect.get().serverBehindUrl(connection).orElse("") : "";
     }
 
     private List<Table> listTables(Connection connection) throws SQLException {

@@ -58,6 +58,31 @@ class TableChecksumsTest {
                 Proxy.newProxyInstance(TableChecksumsTest.class.getClassLoader(), new Class<?>[] {type}, calls));
     }
 
+    @Test
+    @Tag("mariadb")
+    void databasesBehindReplicationUrls_areToldApartByTheirServers() throws SQLException {
+        String url = TestDatabase.MARIADB.newUrl();
+        try (Connection first = connectWithReplica(url);
+                Connection namesake = connectWithReplica(TestDatabase.newNamesakeOnUnsharedMariaDb(url));
+                Connection again = connectWithReplica(url)) {
+            for (Connection connection : List.of(first, namesake)) {
+                try (Statement statement = connection.createStatement()) {
+                    statement.execute("CREATE TABLE audit AS SELECT 1 AS id");
+                }
+            }
+
+            TableChecksums tables = new TableChecksums(Set.of()).add(again);
+            tables.addIfNew(namesake);
+
+            assertThat(tables.findChangesSince(new TableChecksums(Set.of()).add(first)))
+                    .containsExactly("audit");
+        }
+    }
+
+    private static Connection connectWithReplica(String url) throws SQLException {
+        return DriverManager.getConnection(url.replaceFirst("jdbc:\\w+://([^/]+)", "jdbc:mysql:replication://$1,$1"));
+    }
+
     /** On PostgreSQL, the first unreadable table aborts the transaction. */
     @Test
     void unreadableTables_areAllNamed() throws SQLException {

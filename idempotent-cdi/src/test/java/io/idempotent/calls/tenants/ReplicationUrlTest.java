@@ -10,7 +10,8 @@ import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RoutedTenants;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.idempotent.testing.RoutedTenants.as;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,12 +32,15 @@ class ReplicationUrlTest {
     }
 
     /** The tenant "same" has a pool of its own, so its connections are opened at another time than the first. */
-    @Test
-    void oneDatabase_raisesNoAlarm_butASecondOneDoes() throws Exception {
-        String north = withReplica(TestDatabase.MARIADB.newUrl());
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneDatabase_raisesNoAlarm_butASecondOneDoes(boolean hasSameName) throws Exception {
+        String first = TestDatabase.MARIADB.newUrl();
+        String north = withReplica(
+                hasSameName ? TestDatabase.newNamesakeOnUnsharedMariaDb(first) : TestDatabase.MARIADB.newUrl());
         Application.start(TestDatabase.MARIADB, JtaServer.pool(north, 10), SETTINGS, TenantOffice.beansWith())
                 .close();
-        String url = withReplica(TestDatabase.MARIADB.newUrl());
+        String url = withReplica(first);
         RoutedTenants tenants = new RoutedTenants();
         tenants.withoutTenant(JtaServer.pool(url, 10))
                 .add("same", JtaServer.pool(url, 10))

@@ -165,6 +165,13 @@ public enum TestDatabase {
         return ExternalDatabase.inPlaceOf(MARIADB).map(ExternalDatabase::newUrl).orElseGet(MariaDb::newUrlOnOwnServer);
     }
 
+    /** Returns a new database that has the name of the given one of {@link #MARIADB}, but is on a server of its own. */
+    public static String newNamesakeOnUnsharedMariaDb(String url) {
+        String name = url.replaceFirst("[^?]*/(\\w+).*", "$1");
+        return prepared(MariaDb.newUrlOnOwnServer(), "CREATE DATABASE " + name)
+                .replaceFirst("/\\w+\\?", "/" + name + "?");
+    }
+
     /** Whether the tests are to run on this database, given {@code -Djdbc.url} and {@code -Dmysqld}. */
     public boolean isWanted() {
         return ExternalDatabase.isConfigured()

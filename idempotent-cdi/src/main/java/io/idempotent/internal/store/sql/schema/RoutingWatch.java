@@ -3,8 +3,11 @@
 package io.idempotent.internal.store.sql.schema;
 
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -17,8 +20,9 @@ import io.idempotent.internal.support.settings.Problem;
 /**
  * The {@link Route} of an application without {@code TenantDatabases}, which is expected to use one database. It warns
  * if a connection leads to another database than the one that startup has checked. It compares the URL and the catalog,
- * which drivers usually know without a round trip. If a driver does not report the URL, only the catalog is left: asking
- * the server for its name would cost each call a round trip, and would take a failover for a second database.
+ * which drivers usually know without a round trip. If a driver does not report the URL, the server is asked for its name.
+ * A failover then looks like a second database. But the catalog alone would miss tenants whose databases have the same
+ * name, and their keys could then be reserved in the wrong database.
  */
 final class RoutingWatch implements Route {
     private static final Problem SECOND_DATABASE = new Problem(
@@ -33,14 +37,19 @@ final class RoutingWatch implements Route {
                     + " docs/operations/multi-tenancy.md. A new resolver changes all keys, so deploy it when no retry is"
                     + " pending");
 
+    private static final int MOST_CONNECTIONS = 1000;
+
     private final SqlDatabase database;
     private final boolean isSchemaConfigured;
     private final Consumer<Problem> warnings;
     private final Optional<Address> first;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-    /** Identifies the database of a connection, by its {@link ReportedUrl} and its catalog. */
-    private record Address(String url, String catalog) {}
+    /** Holds the servers' names by the URL that the driver has made up for a connection, so that each is asked once. */
+    private final Map<String, String> servers = new ConcurrentHashMap<>();
+
+    /** Identifies the database of a connection, by its {@link ReportedUrl} or its server's name, and by its catalog. */
+    private record Address(String server, String catalog) {}
 
     private RoutingWatch(
             SqlDatabase database, boolean isSchemaConfigured, Consumer<Problem> warnings, Connection connection)
@@ -92,8 +101,7 @@ final class RoutingWatch implements Route {
     private Optional<Address> readAddress(Connection connection) throws SQLException {
         try {
             return Optional.of(new Address(
-                    ReportedUrl.read(connection.getMetaData()),
-                    isSchemaConfigured ? "" : String.valueOf(connection.getCatalog())));
+                    identifyServer(connection), isSchemaConfigured ? "" : String.valueOf(connection.getCatalog())));
         } catch (SQLException broken) {
             // Reading the catalog may have sent a query, which may have received the error for a rollback or a
             // failover. The server sends such an error only once, so rethrow it; otherwise the transaction would not
@@ -103,5 +111,24 @@ final class RoutingWatch implements Route {
             }
             return Optional.empty(); // the next statement on this connection reports the error
         }
+    }
+
+    private String identifyServer(Connection connection) throws SQLException {
+        DatabaseMetaData about = connection.getMetaData();
+        String url = ReportedUrl.read(about);
+        if (!url.isEmpty()) {
+            return url;
+        }
+        String generated = String.valueOf(about.getURL());
+        String server = servers.get(generated);
+        if (server == null) {
+            // A pool replaces its connections from time to time, and nothing reports that.
+            if (servers.size() >= MOST_CONNECTIONS) {
+                servers.clear();
+            }
+            server = database.dialect().serverBehindUrl(connection).orElse("");
+            servers.put(generated, server);
+        }
+        return server;
     }
 }
