@@ -9,11 +9,16 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.StringReader;
 import java.io.Writer;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.AbstractCollection;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -26,16 +31,23 @@ import javax.xml.transform.stream.StreamSource;
 import jakarta.activation.DataHandler;
 import jakarta.activation.DataSource;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.json.bind.annotation.JsonbTransient;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.NameBinding;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerResponseContext;
+import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.ext.Provider;
 import jakarta.xml.bind.JAXB;
 import jakarta.xml.bind.JAXBElement;
 import jakarta.xml.bind.Marshaller;
+import jakarta.xml.bind.annotation.XmlElement;
 import jakarta.xml.bind.annotation.XmlMimeType;
 import jakarta.xml.bind.annotation.XmlRootElement;
 
@@ -52,6 +64,7 @@ import io.idempotent.it.ordinary.OrdinaryCases.Sent;
 import io.idempotent.it.ordinary.OrdinaryFilters;
 import io.idempotent.it.ordinary.Purchases;
 import io.idempotent.it.ordinary.ResponseKind;
+import io.idempotent.jaxrs.RepeatableProvider;
 import io.idempotent.jaxrs.fixtures.RetryNode;
 import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Eventually;
@@ -91,6 +104,87 @@ public class XmlReplayTest {
     @XmlRootElement
     public static class WithAttachment {
         public DataHandler scan = new DataHandler(new Download());
+    }
+
+    @XmlRootElement
+    public static class WithCursor {
+        public Collection<String> row = new Cursor();
+    }
+
+    /** Has its rows only for the first reader. */
+    static final class Cursor extends AbstractCollection<String> {
+        private final Iterator<String> rows = List.of("first").iterator();
+
+        @Override
+        public Iterator<String> iterator() {
+            return rows;
+        }
+
+        @Override
+        public int size() {
+            return 1;
+        }
+    }
+
+    /** Has a getter that reads shared state, and that no JSON serializer calls. */
+    @XmlRootElement
+    public static class Owned {
+        private static final ThreadLocal<String> USER = new ThreadLocal<>();
+
+        public String id = UUID.randomUUID().toString();
+
+        @JsonbTransient
+        public boolean isOfUser() {
+            return id.equals(USER.get());
+        }
+    }
+
+    /** Has a getter that may depend on the caller, and that only JAXB calls. */
+    @XmlRootElement
+    @RepeatableProvider
+    public static class Personal {
+        private static final ThreadLocal<String> USER = new ThreadLocal<>();
+
+        @JsonbTransient
+        @XmlElement
+        public String getGreeting() {
+            return "Hello " + USER.get();
+        }
+    }
+
+    /** Binds {@link Locating}. */
+    @NameBinding
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Located {}
+
+    /** Needs the entity's class, and shows whether a retry has the response that was sent. */
+    @Provider
+    @Located
+    @RepeatableProvider
+    public static class Locating implements ContainerResponseFilter {
+        @Override
+        public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+            if (response.getEntity() instanceof Receipt) {
+                response.getHeaders().putSingle("Location", "urn:uuid:" + UUID.randomUUID());
+            }
+        }
+    }
+
+    @XmlRootElement
+    public static class Receipt {
+        public String id = UUID.randomUUID().toString();
+    }
+
+    @Path("xml-greetings")
+    @Produces("application/xml")
+    @ApplicationScoped
+    @Transactional
+    public static class Greetings {
+        @POST
+        @Idempotent(key = "#{id}")
+        public Response greet(@HeaderParam(KEY) String id) {
+            return Response.ok(new Personal()).build();
+        }
     }
 
     /** Has its content only for the first reader, and no field that shows a stream. */
@@ -162,9 +256,37 @@ public class XmlReplayTest {
         @POST
         @Path("once/{entity}")
         public Response writeOnce(@HeaderParam(KEY) String key, @PathParam("entity") String entity) {
-            Map<String, Object> entities =
-                    Map.of("callback", new Counted(), "source", new WithSource(), "attachment", new WithAttachment());
+            Map<String, Object> entities = Map.of(
+                    "callback",
+                    new Counted(),
+                    "source",
+                    new WithSource(),
+                    "attachment",
+                    new WithAttachment(),
+                    "cursor",
+                    new WithCursor());
             return Response.ok(entities.get(entity)).build();
+        }
+
+        @POST
+        @Path("json/listed-first")
+        @Produces({"application/json", "application/xml"})
+        public Owned listJsonFirst(@HeaderParam(KEY) String key) {
+            return new Owned();
+        }
+
+        @POST
+        @Path("json/ranked-first")
+        @Produces({"application/xml;qs=0.5", "application/json"})
+        public Receipt rankJsonFirst(@HeaderParam(KEY) String key) {
+            return new Receipt();
+        }
+
+        @POST
+        @Path("located")
+        @Located
+        public Receipt locate(@HeaderParam(KEY) String key) {
+            return new Receipt();
         }
 
         @POST
@@ -213,12 +335,53 @@ public class XmlReplayTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"json/listed-first", "json/ranked-first"})
+    void jsonBesideXml_isReplayedAsJson(String path) throws Exception {
+        try (RetryNode node = startOrders()) {
+            Crashed first = crash(node, path);
+
+            assertThat(retry(node, path, first.key()))
+                    .isEqualTo(first.response())
+                    .contains("application/json");
+        }
+    }
+
+    /** During a rolling upgrade, a node of release 1.8.0 could not build the replay from the draft. */
+    @Test
+    void entityThatAFilterNeeds_isStoredAsItWasSent() throws Exception {
+        try (RetryNode node = startOrders()) {
+            String key = UUID.randomUUID().toString();
+            String first = send(node, "located", key).join();
+
+            assertThat(retry(node, "located", key)).isEqualTo(first).contains("urn:uuid:");
+        }
+    }
+
+    /** During a rolling upgrade, a node of release 1.8.0 would send the first caller's body instead of rebuilding it. */
+    @Test
+    void entityThatOnlyJaxbWritesForItsCaller_isNotRebuiltForAnother() throws Exception {
+        try (RetryNode node = startOrders()) {
+            String first = greet(node, "alice");
+
+            assertThat(greet(node, "alice")).isEqualTo(first).contains("Hello");
+            assertThat(greet(node, "bob")).contains("answer-gone");
+        }
+    }
+
+    private static String greet(RetryNode node, String user) {
+        Map<String, String> headers = new HashMap<>(node.login(user));
+        headers.put(KEY, "greeting");
+        return describe(node.post("xml-greetings", headers).join());
+    }
+
     @Test
     void entityThatCanBeWrittenOnlyOnce_isNotWrittenBeforeItsResponse() throws Exception {
         try (RetryNode node = startOrders()) {
             assertThat(crash(node, "once/source").response()).contains("<scan>").doesNotContain("<scan></scan>");
             assertThat(crash(node, "once/attachment").response())
                     .contains(Base64.getEncoder().encodeToString("scan".getBytes(StandardCharsets.UTF_8)));
+            assertThat(crash(node, "once/cursor").response()).contains("<row>first</row>");
             Crashed counted = crash(node, "once/callback");
             // JAXB may call the callback of a root element more than once for one document.
             Counted writtenOnce = new Counted();
@@ -314,7 +477,7 @@ public class XmlReplayTest {
     private static CompletableFuture<String> send(RetryNode node, String path, String key) {
         Map<String, String> headers = new HashMap<>(Wire.newHeaders());
         headers.put(KEY, key);
-        headers.put("Accept", "application/xml, application/x-hiring, text/plain");
+        headers.put("Accept", path.startsWith("json/") ? "*/*" : "application/xml, application/x-hiring, text/plain");
         return node.post("xml-orders/" + path, headers).thenApply(XmlReplayTest::describe);
     }
 

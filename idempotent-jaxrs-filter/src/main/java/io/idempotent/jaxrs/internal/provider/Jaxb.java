@@ -18,6 +18,8 @@ import javax.xml.transform.Source;
 
 import jakarta.ws.rs.core.MediaType;
 
+import io.idempotent.jaxrs.internal.platform.Runtimes;
+
 /**
  * Knows which entities JAXB writes, and which of the application's code it runs that a JSON serializer does not. Its
  * types are recognized by their names, because JAXB is optional.
@@ -38,12 +40,13 @@ public final class Jaxb {
 
     /**
      * Returns whether an entity is one for JAXB, and is still the same after JAXB has written it. It may not be if it
-     * has a stream or an attachment, or a callback such as {@code beforeMarshal}, whose purpose is to change it.
+     * has a stream, an attachment or a collection of the application's own, which may wrap a cursor. Nor may it be if it
+     * has a callback such as {@code beforeMarshal}, whose purpose is to change it.
      */
     public static boolean leavesWhole(Object entity) {
-        return streamRoots(entity).allMatch(root -> isBound(root.getClass()))
-                && !EntityGraph.isWrittenOnce(entity)
+        return !EntityGraph.isWrittenOnce(entity)
                 && !EntityGraph.contains(entity, Jaxb::mayBeConsumed)
+                && streamRoots(entity).allMatch(root -> isBound(root.getClass()))
                 && EntityGraph.classes(entity).stream().noneMatch(Jaxb::hasCallback);
     }
 
@@ -60,7 +63,11 @@ public final class Jaxb {
     }
 
     private static boolean mayBeConsumed(Class<?> type) {
-        return Source.class.isAssignableFrom(type) || isSubclass(type, ATTACHMENT);
+        return Source.class.isAssignableFrom(type) || isSubclass(type, ATTACHMENT) || isOwnCollection(type);
+    }
+
+    private static boolean isOwnCollection(Class<?> type) {
+        return Collection.class.isAssignableFrom(type) && !EntityGraph.isOfJdk(type) && !Runtimes.isOfPlatform(type);
     }
 
     private static boolean hasCallback(Class<?> type) {

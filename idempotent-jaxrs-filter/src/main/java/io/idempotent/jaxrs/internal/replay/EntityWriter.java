@@ -49,6 +49,11 @@ record EntityWriter(
                 providers.getMessageBodyWriter(entityClass, type, resource.annotations(), mediaType));
     }
 
+    /** Returns whether the runtime has a writer that serializes arbitrary objects in the given content type. */
+    boolean takesAnything(MediaType mediaType) {
+        return isWrittenByRuntime(new Anything(), Anything.class, mediaType);
+    }
+
     /** Returns the status and headers that the runtime's own annotations on the resource method set, if it has any. */
     Optional<Response> annotatedHead(int usualStatus) {
         return direct.flatMap(runtime -> runtime.annotatedHead(usualStatus, resource.method()));

@@ -10,6 +10,7 @@ import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -254,7 +255,7 @@ public final class Resource {
         List<MediaType> types = new ArrayList<>();
         double bestQuality = 0;
         for (MediaType accepted : acceptable) {
-            double quality = quality(accepted);
+            double quality = quality(accepted, "q");
             List<MediaType> offered = typesOfferedFor(accepted);
             if (offered.isEmpty() || !(quality > 0 && quality >= bestQuality)) {
                 continue;
@@ -266,6 +267,33 @@ public final class Resource {
             offered.forEach(type -> addIfConcreteAndNew(withoutQuality(type), types));
         }
         return types.isEmpty() ? List.of(usual(entity)) : types;
+    }
+
+    /** Orders equally acceptable types as the runtime does, by the parameter {@code qs} in {@code @Produces}. */
+    List<MediaType> sortByServerQuality(List<MediaType> types) {
+        if (types.size() == 1) {
+            return types;
+        }
+        List<MediaType> sorted = new ArrayList<>(types);
+        sorted.sort(Comparator.comparingDouble(this::serverQuality).reversed());
+        return sorted;
+    }
+
+    private double serverQuality(MediaType type) {
+        double best = 0;
+        for (MediaType own : produced) {
+            best = own.isCompatible(type) ? Math.max(best, quality(own, "qs")) : best;
+        }
+        return best;
+    }
+
+    /** Returns only the first of the possible types if that is JSON, and the method lists it first, too. */
+    List<MediaType> narrowToJson(List<MediaType> types) {
+        boolean isJson = types.size() > 1
+                && !produced.isEmpty()
+                && types.get(0).getSubtype().endsWith("json")
+                && types.get(0).isCompatible(produced.get(0));
+        return isJson ? types.subList(0, 1) : types;
     }
 
     /** Returns the types that the method can produce for one type that the client accepts. They may have wildcards. */
@@ -307,8 +335,8 @@ public final class Resource {
         return new MediaType(type.getType(), type.getSubtype(), parameters);
     }
 
-    private static double quality(MediaType type) {
-        String quality = type.getParameters().get("q");
+    private static double quality(MediaType type, String parameter) {
+        String quality = type.getParameters().get(parameter);
         try {
             return quality == null ? 1 : Double.parseDouble(quality);
         } catch (NumberFormatException noNumber) {

@@ -231,6 +231,13 @@ final class ResponsePath {
         return findWritingProviders(entity).stream().anyMatch(code -> code.has(Trait.READS_STATE));
     }
 
+    /** Unlike {@link #isWrittenWithState}, this method leaves out the code that only JAXB runs. */
+    boolean isWrittenWithStateAsJson(Object outcome) {
+        Optional<InspectedEntity> asJson =
+                Optional.ofNullable(entity(outcome)).map(entity -> new InspectedEntity(entity, List.of()));
+        return findWritingProviders(outcome, asJson).stream().anyMatch(code -> code.has(Trait.READS_STATE));
+    }
+
     boolean mayWrapStream() {
         return policy.isExact() ? chain.hasFilters() : chain.hasFilter(Trait.WRAPS_STREAM);
     }
@@ -316,7 +323,10 @@ final class ResponsePath {
 
     /** Unlike {@link #types}, this method leaves out the content types that the current request does not prefer. */
     private List<MediaType> negotiatedTypes(Object outcome) {
-        return namedType(outcome).map(List::of).orElseGet(() -> renderer.types().apply(StoredResponse.Entity.OBJECT));
+        return namedType(outcome)
+                .map(List::of)
+                .orElseGet(
+                        () -> pipeline.resource().narrowToJson(renderer.types().apply(StoredResponse.Entity.OBJECT)));
     }
 
     private static Optional<MediaType> namedType(Object outcome) {

@@ -259,7 +259,7 @@ public final class ResponsePipeline {
     /** Returns the possible content types of an entity, as the runtime would label them. */
     private List<MediaType> contentTypes(
             StoredResponse.Entity entity, List<MediaType> acceptable, Optional<DirectWriters> direct) {
-        return resource.types(acceptable, entity).stream()
+        return resource.sortByServerQuality(resource.types(acceptable, entity)).stream()
                 .map(type -> direct.map(runtime -> runtime.label(type)).orElse(type))
                 .toList();
     }

@@ -125,15 +125,27 @@ record ResultRenderer(
      * Rates how well a node can build a replay from {@code draft}, the stored response before any filter.
      * {@code COMPLETE} means that every node can build it. {@code UNTYPED} means that the entity's class was not
      * recorded. {@code NEEDS_CLASS} means that the node must find the entity's class, which differs from the method's
-     * declared type.
+     * declared type, or that an older node cannot use a copy of the entity.
      */
     Draft quality(StoredResponse draft) {
         if (draft.tag().isEmpty()) {
             return draft.entity() == StoredResponse.Entity.OBJECT ? Draft.UNTYPED : Draft.COMPLETE;
         }
-        return draft.tag().equals(writing.map(runtime -> EntityRestorer.tag(runtime.declared())))
+        return draft.tag().equals(writing.map(runtime -> EntityRestorer.tag(runtime.declared()))) && !needsJaxb(draft)
                 ? Draft.COMPLETE
                 : Draft.NEEDS_CLASS;
+    }
+
+    /**
+     * Returns whether a draft is XML that no writer for arbitrary objects has written. A node of release 1.8.0 cannot
+     * serialize a copy of its entity in advance, and so cannot compare that copy with the draft.
+     */
+    boolean needsJaxb(StoredResponse draft) {
+        return draft.type()
+                .filter(type -> !draft.isJson() && draft.isJsonOrXml())
+                .flatMap(type ->
+                        writing.filter(runtime -> !runtime.writer().takesAnything(MediaType.valueOf(type.text()))))
+                .isPresent();
     }
 
     /**
@@ -316,8 +328,9 @@ record ResultRenderer(
         if (!hasFilter(Trait.READS_STATE)) {
             return false;
         }
-        ProviderChain chain = writing.orElseThrow().chain();
-        return chain.writing(new InspectedEntity(source.entity(), candidates), List.of()).stream()
+        Writing runtime = writing.orElseThrow();
+        List<MediaType> possible = runtime.writer().resource().narrowToJson(candidates);
+        return runtime.chain().writing(new InspectedEntity(source.entity(), possible), List.of()).stream()
                 .anyMatch(writer -> writer.has(Trait.READS_STATE));
     }
 

@@ -52,7 +52,7 @@ record UnsentResponse(RequestFacts facts) {
         return "Its entity "
                 + (facts.policy().storesResults()
                         ? "cannot be read back from JSON"
-                        : "is or contains a stream, has a JAXB callback")
+                        : "is or contains a stream or your own collection class, has a JAXB callback")
                 + (hasOwnWriter ? ", needs your own MessageBodyWriter" : "")
                 + ", or has a getter, serializer, XmlAdapter or view that may depend on the method";
     }
