@@ -12,8 +12,10 @@ import javax.sql.DataSource;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 
+import io.idempotent.IdempotencyContext;
 import io.idempotent.Idempotent;
 import io.idempotent.Recovery;
 import io.idempotent.WhenInProgress;
@@ -29,6 +31,12 @@ public class Stock {
 
     @Inject
     DataSource source;
+
+    @Inject
+    IdempotencyContext context;
+
+    @Inject
+    TransactionSynchronizationRegistry registry;
 
     @Transactional(rollbackOn = Exception.class)
     @Idempotent(
@@ -104,6 +112,48 @@ public class Stock {
             waitLimit = "20s")
     public int once(String article, Callable<Integer> work) throws Exception {
         return work.call();
+    }
+
+    @Transactional(value = Transactional.TxType.REQUIRES_NEW, rollbackOn = Exception.class)
+    @Idempotent(
+            name = "wait-apart",
+            key = "#{article}",
+            whenSucceeded = WhenSucceeded.RUN_AGAIN,
+            whenInProgress = WhenInProgress.WAIT,
+            recovery = Recovery.RETRY,
+            waitLimit = "20s")
+    public int awaitInNewTransaction(String article, Callable<Integer> work) throws Exception {
+        return work.call();
+    }
+
+    @Transactional(value = Transactional.TxType.REQUIRES_NEW, rollbackOn = Exception.class)
+    @Idempotent(
+            name = "once-apart",
+            key = "#{article}",
+            whenInProgress = WhenInProgress.WAIT,
+            recovery = Recovery.RETRY,
+            waitLimit = "20s")
+    public int onceInNewTransaction(String article, Callable<Integer> work) throws Exception {
+        return work.call();
+    }
+
+    @Transactional(rollbackOn = Exception.class)
+    @Idempotent(
+            name = "job",
+            key = "#{article}",
+            period = "1d",
+            whenInProgress = WhenInProgress.WAIT,
+            waitLimit = "20s")
+    public void onceADay(String article, Callable<Integer> work) throws Exception {
+        work.call();
+    }
+
+    public long readFencingToken() {
+        return context.fence().orElseThrow();
+    }
+
+    public void markForRollback() {
+        registry.setRollbackOnly();
     }
 
     /** Begins the caller's transaction, as the container does for an EJB. */

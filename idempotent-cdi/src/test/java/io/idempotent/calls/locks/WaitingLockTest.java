@@ -229,7 +229,8 @@ class WaitingLockTest {
         String written = cluster.newArticle();
         Stock holding = cluster.stock(holdersNode);
         Callable<Integer> addOne = () -> stock.awaitBriefly(article, () -> stock.addOne(article));
-        assertThat(wasFirstUseJoined ? stock.inTransaction(addOne) : addOne.call()).isOne();
+        assertThat(wasFirstUseJoined ? stock.inTransaction(addOne) : addOne.call())
+                .isOne();
         Pause held = new Pause();
         Pause open = new Pause();
         Callable<Integer> call = () -> holding.awaitBriefly(article, () -> held.before(() -> holding.addOne(article)));

@@ -66,20 +66,19 @@ final class DuplicateWait {
 
     /**
      * Returns the call's place in the line for its key. The callers of a lock line up so that none is overtaken.
-     * Duplicates line up only inside a transaction of the store's database, where their claims could block each other.
+     * Duplicates line up only if they claim their key, because their claims could block each other.
      *
-     * <p>A call that may claim its key in a custom store stands in no line. Its snapshot could hide that the key is free,
+     * <p>A call that claims its key in a custom store stands in no line. Its snapshot could hide that the key is free,
      * and it would then hold up the calls behind it.
      */
-    Place enterLine(Call call, boolean isInTransaction) {
+    Place enterLine(Call call, boolean claims) {
         Definition definition = call.definition();
         if (!definition.waitsInTransaction() || definition.hasPeriod()) {
             return Place.None.INSTANCE;
         }
-        boolean mayClaim = isInTransaction && call.operation().recordsInTransaction();
         boolean linesUp = RecordWatch.of(call.operation().store()).isPresent()
-                ? (definition.isLock() || isInTransaction) && !routesByThread(call)
-                : definition.isLock() && !mayClaim;
+                ? (definition.isLock() || claims) && !routesByThread(call)
+                : definition.isLock() && !claims;
         if (!linesUp) {
             return Place.None.INSTANCE;
         }
@@ -96,6 +95,15 @@ final class DuplicateWait {
         return TransactionGuard.of(call.operation().store())
                 .filter(guard -> !guard.hasFixedRoute())
                 .isPresent();
+    }
+
+    /** Runs a call that claims its key, and tells its place whenever a claim has got its connection. */
+    static <T> T reportConnections(Call call, Place place, Supplier<T> claiming) {
+        return place instanceof Place.None
+                ? claiming.get()
+                : RecordWatch.of(call.operation().store())
+                        .orElseThrow()
+                        .reportConnections(place::noteConnection, claiming);
     }
 
     /** Reserves the key, and waits if the reply shows a call that is worth waiting for. Returns the last reply. */

@@ -150,12 +150,12 @@ final class Gate {
         boolean mayWait = entry != Entry.BATCH_ITEM || transaction.isEmpty();
         boolean claims =
                 joins && entry != Entry.RESERVING_CALL && call.operation().recordsInTransaction();
-        try (Place place =
-                mayWait && held.isEmpty() ? waiting.enterLine(call, transaction.isPresent()) : Place.None.INSTANCE) {
+        try (Place place = mayWait && held.isEmpty() ? waiting.enterLine(call, claims) : Place.None.INSTANCE) {
             Decision decision = DuplicateWait.retainOutcomeWhileWaiting(
                     call,
                     () -> claims
-                            ? claim(call, transaction.orElseThrow(), owner, place, mayWait)
+                            ? DuplicateWait.reportConnections(
+                                    call, place, () -> claim(call, transaction.orElseThrow(), owner, place, mayWait))
                             : reserve(call, transaction, owner, place, mayWait));
             if (decision instanceof Decision.Run run) {
                 place.handTo(run.attempt());

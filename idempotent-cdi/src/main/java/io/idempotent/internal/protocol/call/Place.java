@@ -35,6 +35,9 @@ interface Place extends AutoCloseable {
     /** Runs one of the call's requests to the store. If that hangs, the next call in line may ask for the key. */
     Acquisition contactStore(Supplier<Acquisition> request);
 
+    /** Reports that the running request is a claim that has its connection, so that it does not count as hanging. */
+    void noteConnection();
+
     /** Returns how long the call pauses before its next poll, given the pause of a duplicate that waits alone. */
     Duration choosePause(Duration usual);
 
@@ -76,6 +79,11 @@ interface Place extends AutoCloseable {
         @Override
         public Acquisition contactStore(Supplier<Acquisition> request) {
             return request.get();
+        }
+
+        @Override
+        public void noteConnection() {
+            // No call could pass this one.
         }
 
         @Override

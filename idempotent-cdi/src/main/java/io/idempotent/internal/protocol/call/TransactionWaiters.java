@@ -174,13 +174,13 @@ final class TransactionWaiters {
         Wait(Call call, Transaction transaction, Turn turn, RecordWatch watch, Retry retry) {
             this.call = call;
             this.transaction = transaction;
-            this.turn = turn;
             this.watch = watch;
             this.retry = retry;
+            this.turn = retry.claims() ? turn : turn.withFirstTry(this::reserveAfterReading);
         }
 
         Acquisition run(Acquisition first) {
-            Acquisition last = mayGoOn() ? treatFirstStaleAsPending(pollUntilLimit(first)) : first;
+            Acquisition last = mayGoOn() ? treatFirstStaleAsPending(pollUntilLimit(first)) : turn.giveUp(first);
             if (canOutwait(call, last)) {
                 Optional.ofNullable(reasonToWarn.get()).ifPresent(reason -> warn(call, reason));
             }
@@ -200,7 +200,7 @@ final class TransactionWaiters {
                     call.definition().waitLimit(),
                     turn,
                     treatFirstStaleAsPending(first),
-                    () -> retry.untilSent().apply(treatFirstStaleAsPending(turn.resume(this::poll))),
+                    () -> retry.untilSent().apply(treatFirstStaleAsPending(turn.resume(() -> poll(mayAsk())))),
                     this::mayGoOn);
         }
 
@@ -224,10 +224,30 @@ final class TransactionWaiters {
             }
         }
 
-        private Acquisition poll() {
+        /**
+         * Reserves the key only if a read has just got a second connection. Otherwise the calls that have stood in line
+         * could all wait for one, while they hold the whole pool.
+         */
+        private Acquisition reserveAfterReading() {
+            return hasGivenUp.get() ? UnknownEnd.IN_PROGRESS : poll(/* mayAsk= */ true);
+        }
+
+        /** Transactions that replace the same row at once can block each other, so they take turns even without a line. */
+        private boolean mayAsk() {
+            return turn.place() instanceof Place.None
+                    ? isFirstForKey()
+                    : turn.place().mayAsk();
+        }
+
+        private boolean isFirstForKey() {
+            return queue.stream()
+                    .filter(wait -> wait.call.digest().equals(call.digest()))
+                    .findFirst()
+                    .equals(Optional.of(this));
+        }
+
+        private Acquisition poll(boolean mayAsk) {
             hasPolled.set(true);
-            // Transactions that replace the same row at once can block each other, so they take turns.
-            boolean mayAsk = turn.place().mayAsk();
             Optional<Sighting> seen = readOrGiveUp(
                     mayAsk && retry.claims()
                             ? () -> StoreClient.readToClaim(call, watch)

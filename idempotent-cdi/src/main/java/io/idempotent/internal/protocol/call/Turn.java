@@ -22,6 +22,13 @@ final class Turn {
         this.firstTry = firstTry;
     }
 
+    /** Returns a copy that makes the given first try, unless this turn has already made its own. */
+    Turn withFirstTry(Supplier<Acquisition> other) {
+        Turn copy = new Turn(place, other);
+        copy.hasAsked.set(hasAsked());
+        return copy;
+    }
+
     Place place() {
         return place;
     }

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * for the key, because transactions that ask at once can block each other. A line decides only who asks next; the store
  * alone decides who runs. Thread-safe.
  *
- * <p>The caller of a lock is passed if its request hangs, because it may wait for a connection that later callers hold.
+ * <p>A call is passed if its request hangs, because it may wait for a connection that later calls hold. A claim that has
+ * its connection is never passed, because claims that wait for one row deadlock if that row's call rolls back.
  *
  * <p>When a call of this node ends, the first in line is woken at once. Other nodes learn of a free lock only by polling,
  * so they would hardly ever get a busy one. A node that has had a lock for a {@link #SLICE} therefore leaves it free for
@@ -171,9 +172,8 @@ final class WaitingLines {
             return hasBeenFirst || line.findFirst().filter(this::equals).isPresent();
         }
 
-        /** Duplicates never pass each other, because claims that wait for one row deadlock if its call rolls back. */
         private boolean hangs() {
-            return line.isLock && requestStart.isPresent() && ticker.getAsLong() - requestStart.getAsLong() >= HANG;
+            return requestStart.isPresent() && ticker.getAsLong() - requestStart.getAsLong() >= HANG;
         }
 
         @Override
@@ -192,6 +192,13 @@ final class WaitingLines {
                 synchronized (lines) {
                     requestStart = OptionalLong.empty();
                 }
+            }
+        }
+
+        @Override
+        public void noteConnection() {
+            synchronized (lines) {
+                requestStart = OptionalLong.empty();
             }
         }
 

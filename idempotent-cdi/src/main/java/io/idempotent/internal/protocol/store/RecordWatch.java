@@ -95,6 +95,9 @@ public interface RecordWatch {
      */
     <T> T awaiting(Digest digest, Supplier<T> call);
 
+    /** Runs a call, and runs the listener whenever a claim of this thread has got its connection meanwhile. */
+    <T> T reportConnections(Runnable listener, Supplier<T> call);
+
     /** Lets the retention of a record that the current transaction has completed start now. Returns whether it could. */
     boolean restartRetention(Hold hold, Completion completion);
 

@@ -25,6 +25,12 @@ public interface RowClaims {
     /** Retires a free row in one of the library's own transactions. Returns false if it is locked or has changed. */
     boolean retire(Session session, Row row) throws SQLException;
 
+    /**
+     * Undoes a row's retirement in one of the library's own transactions. Returns false if the row is locked, has
+     * changed, or has really used up its attempt numbers.
+     */
+    boolean reinstate(Session session, Row row) throws SQLException;
+
     /** Lets the caller's transaction lock a row that has changed since its snapshot, until the result is closed. */
     Undo allowNewerRows(Session session) throws SQLException;
 

@@ -34,6 +34,7 @@ final class SqlAcquisition {
     private static final int ROUNDS = 5;
 
     private final SqlDatabase database;
+    private final RowReplacement replacement;
     private final Reservation reservation;
     private final ReservationWriter writer;
 
@@ -43,8 +44,13 @@ final class SqlAcquisition {
     /** The errors of inserts that a unique constraint rejected although no row for the key was found afterwards. */
     private final List<SQLException> unexplained = new ArrayList<>();
 
-    SqlAcquisition(SqlDatabase database, Reservation reservation, Consumer<ChildKeyUse> earlierUse) {
+    SqlAcquisition(
+            SqlDatabase database,
+            RowReplacement replacement,
+            Reservation reservation,
+            Consumer<ChildKeyUse> earlierUse) {
         this.database = database;
+        this.replacement = replacement;
         this.reservation = reservation;
         this.writer = new ReservationWriter(database, reservation, earlierUse);
     }
@@ -151,20 +157,12 @@ final class SqlAcquisition {
                 : rejectIfExpired();
     }
 
-    /**
-     * Replaces a retired row in one transaction, so that a waiting claim always finds a row. It does not wait for a lock
-     * if the dialect can avoid that, because its own lock would keep the other call from its turn.
-     */
     private Optional<Acquisition> replace(Row row) throws Exception {
-        Optional<RowClaims> claims = database.dialect().rowClaims();
-        Optional<Acquisition> reply = database.inNewTransaction(session -> {
-            if (claims.isPresent() && !claims.get().lockForDeletion(session, reservation.digest())) {
-                return Optional.of(UnknownEnd.IN_PROGRESS);
-            }
-            return writer.replace(session, row)
-                    .map(id -> replyAcquired(FencingToken.first(id), row.state() == State.IN_PROGRESS));
-        });
-        return reply.isPresent() ? reply : rejectIfExpired();
+        RowReplacement.Result result = replacement.run(reservation.digest(), row, writer);
+        if (result instanceof RowReplacement.Result.Replaced replaced) {
+            return Optional.of(replyAcquired(FencingToken.first(replaced.id()), row.state() == State.IN_PROGRESS));
+        }
+        return result instanceof RowReplacement.Result.Locked ? Optional.of(UnknownEnd.IN_PROGRESS) : rejectIfExpired();
     }
 
     /**

@@ -26,7 +26,8 @@ import io.idempotent.spi.Reservation;
  *
  * <p>A claim cannot give a row's lock back before its transaction ends, so it must never lock the row of a running
  * reservation. It therefore locks a <em>retired</em> row, whose attempt numbers are used up. The reservations of every
- * release replace such a row by one with a new id, so a retired row is never in progress again.
+ * release replace such a row by one with a new id, so a retired row is not in progress again; {@link RowReplacement} has
+ * the one exception.
  */
 final class SqlInPlaceClaims implements InPlaceClaims {
     private static final int MAX_KEYS = 10_000;
@@ -87,7 +88,7 @@ final class SqlInPlaceClaims implements InPlaceClaims {
             }
             Optional<Acquisition> reply = statements.takeOver(session, claim, row.get(), rule);
             if (reply.isEmpty()) {
-                knownRows.remove(reservation.digest());
+                forget(reservation.digest());
             }
             return reply;
         });
@@ -152,6 +153,7 @@ final class SqlInPlaceClaims implements InPlaceClaims {
         ClaimedRow claimed =
                 session.resource(reservation.owner(), ClaimedRow.class).orElseThrow();
         if (!claimed.isRetired()) {
+            forget(reservation.digest());
             return;
         }
         Duration retention = Collections.min(List.of(reservation.retention(), SqlStatement.RELEASED_RETENTION));
@@ -165,7 +167,7 @@ final class SqlInPlaceClaims implements InPlaceClaims {
                                 : new KnownRow(row, System.nanoTime(), expiresAt));
     }
 
-    /** Notes that a reservation has the key, and so has replaced its retired row. */
+    /** Notes that a key no longer has a retired row, for example because a reservation has replaced it. */
     void forget(Digest digest) {
         knownRows.remove(digest);
     }

@@ -106,6 +106,11 @@ record SqlRecordWatch(SqlStore store) implements RecordWatch {
         return store.database().awaitedKeys().during(digest, call);
     }
 
+    @Override
+    public <T> T reportConnections(Runnable listener, Supplier<T> call) {
+        return store.reportConnections(listener, call);
+    }
+
     /** Leaves a row alone if its completion was undone. Other checks decide whether the transaction may commit then. */
     @Override
     public boolean restartRetention(Hold hold, Completion completion) {

@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import io.idempotent.internal.protocol.store.ChildKeyUse;
 import io.idempotent.internal.protocol.store.DatabaseStore;
@@ -46,9 +48,11 @@ import io.idempotent.spi.Transition;
 public final class SqlStore implements DatabaseStore {
 
     private final SqlDatabase database;
+    private final RowReplacement replacement;
     private final RecentKeys recentKeys = new RecentKeys();
     private final LongAdder acquiredKeys = new LongAdder();
     private final Optional<SqlInPlaceClaims> inPlaceClaims;
+    private final Map<Thread, Runnable> connectionListeners = new ConcurrentHashMap<>();
 
     /**
      * Passes information from a row that was taken over to the attempt that took it over: whether earlier attempts have
@@ -61,6 +65,7 @@ public final class SqlStore implements DatabaseStore {
     /** Creates a store on a database that already has the library's tables. */
     public SqlStore(SqlDatabase database) {
         this.database = database;
+        this.replacement = new RowReplacement(database);
         this.inPlaceClaims = database.dialect().rowClaims().map(rows -> new SqlInPlaceClaims(this, rows, recentKeys));
     }
 
@@ -82,7 +87,8 @@ public final class SqlStore implements DatabaseStore {
     @Override
     public Acquisition acquire(Reservation reservation, KeyHint hint) {
         KeyHint refined = recentKeys.forReservation(reservation.digest(), hint);
-        Acquisition reply = new SqlAcquisition(database, reservation, use -> earlierUses.put(reservation.owner(), use))
+        Acquisition reply = new SqlAcquisition(
+                        database, replacement, reservation, use -> earlierUses.put(reservation.owner(), use))
                 .run(() -> database.dialect().readsFirst(refined, false, database::isSerializable));
         recentKeys.replied(reply);
         if (reply instanceof Acquisition.Acquired) {
@@ -144,12 +150,27 @@ public final class SqlStore implements DatabaseStore {
 
     Optional<Acquisition> tryClaim(Claim claim, ClaimStep step) {
         try {
-            return database.inCallersTransaction(session -> step.take(
-                            session,
-                            XaClaims.checked(database, session, List.of(claim)).get(0)))
-                    .map(this::countIfAcquired);
+            Optional<Acquisition> reply = database.inCallersTransaction(session -> {
+                connectionListeners
+                        .getOrDefault(Thread.currentThread(), () -> {})
+                        .run();
+                return step.take(
+                        session,
+                        XaClaims.checked(database, session, List.of(claim)).get(0));
+            });
+            return reply.map(this::countIfAcquired);
         } catch (SQLException | RuntimeException failure) {
             return Optional.of(reportFailedClaim(failure));
+        }
+    }
+
+    /** See {@link RecordWatch#reportConnections}. */
+    <T> T reportConnections(Runnable listener, Supplier<T> call) {
+        connectionListeners.put(Thread.currentThread(), listener);
+        try {
+            return call.get();
+        } finally {
+            connectionListeners.remove(Thread.currentThread());
         }
     }
 

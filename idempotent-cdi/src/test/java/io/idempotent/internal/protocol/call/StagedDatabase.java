@@ -105,6 +105,12 @@ public final class StagedDatabase extends StagedStore implements DatabaseStore, 
     }
 
     @Override
+    public <T> T reportConnections(Runnable listener, Supplier<T> call) {
+        listener.run();
+        return call.get();
+    }
+
+    @Override
     public boolean claimWouldWait(Digest digest) {
         return false;
     }

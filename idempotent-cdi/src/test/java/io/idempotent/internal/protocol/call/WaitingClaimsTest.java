@@ -144,7 +144,8 @@ class WaitingClaimsTest {
             afterASecond = () -> {};
             store.release(first);
             Duration before = waited();
-            FutureTask<Object> later = new FutureTask<>(() -> application.plain(StagedApplication.with(lock, TransactionBoundary.NOT_SUPPORTED), () -> "ran"));
+            FutureTask<Object> later = new FutureTask<>(() ->
+                    application.plain(StagedApplication.with(lock, TransactionBoundary.NOT_SUPPORTED), () -> "ran"));
             new Thread(later).start();
             assertThat(later).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("ran");
             waitsOfLaterCallers.add(waited().minus(before));

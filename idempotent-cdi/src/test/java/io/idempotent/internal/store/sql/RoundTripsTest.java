@@ -243,7 +243,8 @@ class RoundTripsTest extends Samples {
             KeyedCall.Action work = () -> application.execute("INSERT INTO ledger VALUES (1)");
             int plain = proxy.fewest(() -> joined(caller, work));
             JtaServer.Action reserve = () -> lock.key("reserved").run(work);
-            JtaServer.Action claim = () -> joined(caller, () -> lock.key("claimed").run(work));
+            JtaServer.Action claim =
+                    () -> joined(caller, () -> lock.key("claimed").run(work));
             JtaServer.Action alternate = () -> {
                 lock.key("both").run(work);
                 joined(caller, () -> lock.key("both").run(work));
@@ -255,11 +256,14 @@ class RoundTripsTest extends Samples {
             Stream<Integer> found = Stream.of(
                     proxy.fewest(() -> lock.key(UUID.randomUUID()).run(work)) - plain,
                     proxy.fewest(reserve) - plain,
-                    proxy.fewest(() -> joined(caller, () -> lock.key(UUID.randomUUID()).run(work))) - plain,
+                    proxy.fewest(() -> joined(
+                                    caller, () -> lock.key(UUID.randomUUID()).run(work)))
+                            - plain,
                     proxy.fewest(claim) - plain,
                     proxy.fewest(alternate) - 2 * plain);
 
-            assertThat(found.map(String::valueOf)).containsExactly((database.isMySql() ? onMySql : expected).split(" "));
+            assertThat(found.map(String::valueOf))
+                    .containsExactly((database.isMySql() ? onMySql : expected).split(" "));
         }
     }
 

@@ -31,21 +31,28 @@ import org.jspecify.annotations.Nullable;
 
 /** Has the statements with which MariaDB and MySQL claim a key in place. Thread-safe. */
 final class InnoDbRowClaims implements RowClaims {
+    /**
+     * Keeps the row's attempt number, so that fencing tokens still grow if the row is reinstated. It is stored negated in
+     * {@code ask_at}, which every release reads only for a call in doubt, and clears when it takes the row over.
+     */
+    private static final String RETIRED = "ask_at = -attempt, attempt = " + FencingToken.MAX_ATTEMPT;
+
+    private static final String AS_READ = " WHERE id = :id AND owner = :owner AND attempt = :attempt";
+
     static final Sql SET_DIGEST_AND_RETIRE = Sql.of(
             Locks.SEVERAL,
-            "UPDATE {reservation} SET digest = :digest, attempt = " + FencingToken.MAX_ATTEMPT
-                    + " WHERE id = :id AND owner = :owner");
+            "UPDATE {reservation} SET digest = :digest, " + RETIRED + " WHERE id = :id AND owner = :owner");
 
-    private static final Sql RETIRE = Sql.of(
-            Locks.SEVERAL,
-            "UPDATE {reservation} SET attempt = " + FencingToken.MAX_ATTEMPT
-                    + " WHERE id = :id AND owner = :owner AND attempt = :attempt");
+    private static final Sql RETIRE = Sql.of(Locks.SEVERAL, "UPDATE {reservation} SET " + RETIRED + AS_READ);
+
+    private static final Sql REINSTATE = Sql.of(
+            Locks.SEVERAL, "UPDATE {reservation} SET attempt = -ask_at, ask_at = NULL" + AS_READ + " AND ask_at < 0");
 
     /** Also misses a row on whose index entry a rejected insert has left a shared lock, for which a deletion waits. */
     private static final Sql LOCK_WITH_INDEX_ENTRY =
             Sql.of(Locks.NONE, "SELECT state FROM {reservation} WHERE digest = :digest FOR UPDATE SKIP LOCKED");
 
-    static final List<Sql> STATEMENTS = List.of(SET_DIGEST_AND_RETIRE, RETIRE, LOCK_WITH_INDEX_ENTRY);
+    static final List<Sql> STATEMENTS = List.of(SET_DIGEST_AND_RETIRE, RETIRE, REINSTATE, LOCK_WITH_INDEX_ENTRY);
 
     /** With this setting of newer MariaDB versions, locking a row that is newer than the snapshot rolls back. */
     private static final String SNAPSHOT_ISOLATION = "innodb_snapshot_isolation";
@@ -94,9 +101,18 @@ final class InnoDbRowClaims implements RowClaims {
 
     @Override
     public boolean retire(Session session, Row row) throws SQLException {
+        return updateUnlessLocked(session, RETIRE, row);
+    }
+
+    @Override
+    public boolean reinstate(Session session, Row row) throws SQLException {
+        return updateUnlessLocked(session, REINSTATE, row);
+    }
+
+    private static boolean updateUnlessLocked(Session session, Sql update, Row row) throws SQLException {
         return session.first(SqlStatement.LOCK_AS_READ, found -> true, row.asRead())
                         .isPresent()
-                && session.update(RETIRE, row.asRead()) == 1;
+                && session.update(update, row.asRead()) == 1;
     }
 
     @Override

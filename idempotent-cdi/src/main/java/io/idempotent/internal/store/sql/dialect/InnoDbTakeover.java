@@ -44,14 +44,14 @@ final class InnoDbTakeover {
               (SELECT s.state FROM {reservation} s FORCE INDEX (PRIMARY) WHERE s.id = r.id AND s.owner = r.owner) AS seen
             """ + LOCKED_ROW);
 
-    /** Leaves the attempt number alone, because a claim has no fencing token. */
+    /** Leaves the attempt number and its copy in {@code ask_at} alone, because a claim has no fencing token. */
     private static final String UPDATE = """
             UPDATE {reservation}
             SET owner = :new_owner, fingerprint = :fingerprint, operation = :operation, key_text = :key, recovery = :recovery,
                 <<2:fingerprint_by_name = :second_fingerprint, of_method = :of_method,>>
                 state = :state, result = :result, reserved_at = {now}, lease_until = {now}, handled_at = {now},
                 expires_at = {now} + :retention, failure_note = NULL,
-                doubt_at = NULL, doubt_reason = NULL, asked = 0, ask_at = NULL, verdict_note = NULL
+                doubt_at = NULL, doubt_reason = NULL, asked = 0, verdict_note = NULL
             WHERE id = :id AND owner = :owner AND attempt = :attempt""";
 
     /** Does not mention the lease table, in which MySQL would lock a gap even for a row that needs no lease. */
@@ -116,8 +116,8 @@ final class InnoDbTakeover {
             return Optional.of(StaleSnapshotException.ofChangedRow(old));
         }
         Optional<Acquisition> reply = run(old, new SnapshotRule.Ignore());
-        boolean missesCommit = current.inSnapshot().get() == State.IN_PROGRESS
-                && current.row().state() == State.RELEASED_BY_COMMIT;
+        boolean missesCommit =
+                current.inSnapshot().get() == State.IN_PROGRESS && current.row().state() == State.RELEASED_BY_COMMIT;
         if (missesCommit && reply.orElse(UnknownEnd.IN_PROGRESS) instanceof Acquisition.Acquired) {
             rule.onStaleRun().run();
         }

@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.calls.locks;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+
+import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
+import io.idempotent.OperationInProgressException;
+import io.idempotent.testing.DatabaseSource;
+import io.idempotent.testing.Eventually;
+import io.idempotent.testing.TestDatabase;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Correct programs that a line of waiters or a retired row could harm. Each of them also works on release 1.8.0. Each
+ * test has its own tables, so that its keys are neighbours in the index of the digests.
+ */
+@Tag("slow")
+@Tag("mariadb")
+@ParameterizedClass
+@DatabaseSource({"MARIADB, REPEATABLE_READ", "POSTGRESQL, READ_COMMITTED"})
+class UnharmedWaitersTest {
+    /** A holder works for longer than MySQL's shortest lock wait, so that several inserts could wait for its row. */
+    private static final Duration LONG_WORK = Duration.ofMillis(1900);
+
+    @Parameter(0)
+    TestDatabase database;
+
+    @Parameter(1)
+    TransactionIsolation isolation;
+
+    private Cluster cluster;
+    private Stock stock;
+    private Stock otherNode;
+    private String article;
+
+    @BeforeEach
+    void start() throws Exception {
+        cluster = new Cluster(database, isolation, Cluster.Setup.PLAIN);
+        stock = cluster.stock(0);
+        otherNode = cluster.stock(1);
+        article = cluster.newArticle();
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void freeLock_isTakenBesideAnOpenTransactionWithOtherKeys_andItsFencingTokenGrows(boolean areReplays)
+            throws Exception {
+        List<Long> tokens = new ArrayList<>();
+        Callable<Boolean> reserve = () -> stock.await(article, () -> tokens.add(stock.readFencingToken()));
+        reserve.call();
+        reserve.call();
+        stock.inTransaction(() -> stock.await(article, () -> 0));
+        if (areReplays) {
+            callOtherKeys(otherNode);
+        }
+        Pause open = new Pause();
+        Caller<Integer> unrelated = open.holds(() -> stock.inTransaction(() -> {
+            callOtherKeys(stock);
+            return open.before(() -> 0);
+        }));
+
+        reserve.call();
+        reserve.call();
+        open.release();
+        unrelated.get();
+        stock.inTransaction(() -> stock.await(article, () -> 0));
+        reserve.call();
+
+        assertThat(tokens).hasSize(5).isSorted().doesNotHaveDuplicates();
+    }
+
+    private static void callOtherKeys(Stock node) throws Exception {
+        for (int key = 0; key < 60; key++) {
+            assertThat(node.once("other-" + key, () -> 1)).isOne();
+        }
+    }
+
+    @Test
+    void freeLock_isTakenBesideAWaiterThatHasGivenUp_onANodeThatDidNotKnowTheKey() throws Exception {
+        Callable<Integer> addOne = () -> otherNode.awaitBriefly(article, () -> otherNode.addOne(article));
+        otherNode.inTransaction(addOne);
+        Pause held = new Pause();
+        Pause open = new Pause();
+        Caller<Integer> holder = held.holds(() ->
+                otherNode.inTransaction(() -> otherNode.awaitBriefly(article, () -> held.before(() -> 0))));
+        Caller<Integer> impatient = open.holds(() -> stock.inTransaction(() -> {
+            assertThatThrownBy(() -> stock.awaitBriefly(article, () -> 0))
+                    .isInstanceOf(OperationInProgressException.class);
+            return open.before(() -> 0);
+        }));
+        held.release();
+        holder.get();
+
+        Eventually.holds(Duration.ofSeconds(20), () -> isAdmitted(addOne));
+
+        assertThat(otherNode.inTransaction(addOne)).isEqualTo(3);
+        open.release();
+        impatient.get();
+    }
+
+    private static boolean isAdmitted(Callable<Integer> call) {
+        try {
+            return call.call() > 0;
+        } catch (OperationInProgressException rejected) {
+            return false;
+        } catch (Exception other) {
+            throw new AssertionError(other);
+        }
+    }
+
+    /** The waiters hold the whole pool, and the holder needs a connection. It gets that of a waiter which gives up. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void waitersThatReserve_doNotExhaustThePoolForGood(boolean isLock) throws Exception {
+        Pause held = new Pause();
+        Caller<Integer> holder = held.holds(() -> stock.inTransaction(
+                () -> callInNewTransaction(isLock, () -> held.before(() -> stock.addOne(article)))));
+        List<Caller<Boolean>> waiters = new ArrayList<>();
+        for (int waiter = 0; waiter < Cluster.CONNECTIONS; waiter++) {
+            String written = cluster.newArticle();
+            waiters.add(new Caller<>(() -> stock.inTransaction(() -> {
+                        stock.setTotal(written, 1);
+                        return isAdmitted(() -> callInNewTransaction(isLock, () -> 1));
+                    }))
+                    .untilItIsIn("DuplicateWait"));
+        }
+        held.release();
+
+        assertThat(holder.get()).isOne();
+        List<Boolean> admitted = new ArrayList<>();
+        for (Caller<Boolean> waiter : waiters) {
+            admitted.add(waiter.get());
+        }
+        assertThat(admitted).contains(true);
+    }
+
+    private int callInNewTransaction(boolean isLock, Callable<Integer> work) throws Exception {
+        return isLock ? stock.awaitInNewTransaction(article, work) : stock.onceInNewTransaction(article, work);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void firstHolderRollsBackAfterLongWork_noWaiterLosesItsTransaction(boolean isJob) throws Exception {
+        Stock holding = isJob ? stock : otherNode;
+        Pause held = new Pause();
+        Caller<Boolean> holder = held.holds(() -> holding.inTransaction(() -> callJobOrLock(
+                holding,
+                isJob,
+                () -> held.before(() -> {
+                    Eventually.pause(LONG_WORK);
+                    throw new IllegalStateException("The call fails as planned");
+                }))));
+        List<Caller<Boolean>> waiters = new ArrayList<>();
+        for (int waiter = 0; waiter < 3; waiter++) {
+            String written = cluster.newArticle();
+            waiters.add(new Caller<>(() -> stock.inTransaction(() -> {
+                        stock.setTotal(written, 1);
+                        return callJobOrLock(stock, isJob, () -> stock.addOneForUpdate(article));
+                    }))
+                    .untilItWaits());
+        }
+        held.release();
+
+        assertThatThrownBy(holder::get).isInstanceOf(IllegalStateException.class);
+        for (Caller<Boolean> waiter : waiters) {
+            waiter.get();
+        }
+        assertThat(stock.readTotal(article)).isEqualTo(isJob ? 1 : 3);
+    }
+
+    private boolean callJobOrLock(Stock node, boolean isJob, Callable<Integer> work) throws Exception {
+        if (isJob) {
+            node.onceADay(article, work);
+        } else {
+            node.await(article, work);
+        }
+        return true;
+    }
+
+    @Test
+    void concurrentDuplicatesInTransactionsThatWillRollBack_areAllReplayed() throws Exception {
+        stock.onceInNewTransaction(article, () -> stock.addOne(article));
+        CountDownLatch ready = new CountDownLatch(3);
+        List<Caller<Integer>> callers = new ArrayList<>();
+        while (callers.size() < 3) {
+            callers.add(new Caller<>(() -> stock.inTransaction(() -> {
+                stock.markForRollback();
+                ready.countDown();
+                Pause.await(ready);
+                int replays = 0;
+                for (int call = 0; call < 30; call++) {
+                    replays += stock.onceInNewTransaction(article, () -> stock.addOne(article));
+                }
+                return replays;
+            })));
+        }
+
+        for (Caller<Integer> caller : callers) {
+            assertThat(caller.get()).isEqualTo(30);
+        }
+    }
+}
