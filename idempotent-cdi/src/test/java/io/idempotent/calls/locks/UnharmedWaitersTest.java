@@ -26,8 +26,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Correct programs that a line of waiters or a retired row could harm. Each of them also works on release 1.8.0. Each
- * test has its own tables, so that its keys are neighbours in the index of the digests.
+ * Correct programs that a line of waiters or a retired row could harm. Each test has its own tables, so that its keys
+ * are neighbours in the index of the digests.
  */
 @Tag("slow")
 @Tag("mariadb")
@@ -36,6 +36,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class UnharmedWaitersTest {
     /** A holder works for longer than MySQL's shortest lock wait, so that several inserts could wait for its row. */
     private static final Duration LONG_WORK = Duration.ofMillis(1900);
+
+    /** The pool stays full for long enough that two waiters in a row count as hanging. */
+    private static final Duration POOL_SHORTAGE = Duration.ofMillis(800);
 
     @Parameter(0)
     TestDatabase database;
@@ -111,8 +114,7 @@ class UnharmedWaitersTest {
         held.release();
         holder.get();
 
-        Eventually.holds(Duration.ofSeconds(20), () -> isAdmitted(addOne));
-
+        assertThat(addOne.call()).isEqualTo(2);
         assertThat(otherNode.inTransaction(addOne)).isEqualTo(3);
         open.release();
         impatient.get();
@@ -186,6 +188,51 @@ class UnharmedWaitersTest {
             waiter.get();
         }
         assertThat(stock.readTotal(article)).isEqualTo(isJob ? 1 : 3);
+    }
+
+    /** The waiters pass each other while they hang at the pool. They must take turns again once they have connections. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void firstHolderRollsBackAfterThePoolWasFull_noWaiterLosesItsTransaction(boolean isLock) throws Exception {
+        Pause held = new Pause();
+        Caller<Integer> holder = held.holds(() -> otherNode.inTransaction(() -> callInThisTransaction(
+                otherNode,
+                isLock,
+                () -> held.before(() -> {
+                    Eventually.pause(LONG_WORK.multipliedBy(2));
+                    throw new IllegalStateException("The call fails as planned");
+                }))));
+        Runnable freePool = fillPool();
+        List<Caller<Integer>> waiters = new ArrayList<>();
+        while (waiters.size() < 3) {
+            waiters.add(new Caller<>(() -> stock.inTransaction(
+                            () -> callInThisTransaction(stock, isLock, () -> stock.addOneForUpdate(article))))
+                    .untilItIsIn("DuplicateWait"));
+        }
+        Eventually.pause(POOL_SHORTAGE);
+        freePool.run();
+        held.release();
+
+        assertThatThrownBy(holder::get).isInstanceOf(IllegalStateException.class);
+        for (Caller<Integer> waiter : waiters) {
+            assertThat(waiter.get()).isPositive();
+        }
+        assertThat(stock.readTotal(article)).isEqualTo(isLock ? 3 : 1);
+    }
+
+    /** Takes all connections of the first node, and returns what gives them back. */
+    private Runnable fillPool() throws Exception {
+        List<Pause> pauses = new ArrayList<>();
+        while (pauses.size() < Cluster.CONNECTIONS) {
+            Pause pause = new Pause();
+            pause.holds(() -> stock.inTransaction(() -> stock.readTotal(article) + pause.before(() -> 0)));
+            pauses.add(pause);
+        }
+        return () -> pauses.forEach(Pause::release);
+    }
+
+    private int callInThisTransaction(Stock node, boolean isLock, Callable<Integer> work) throws Exception {
+        return isLock ? node.awaitCarefully(article, work) : node.once(article, work);
     }
 
     private boolean callJobOrLock(Stock node, boolean isJob, Callable<Integer> work) throws Exception {

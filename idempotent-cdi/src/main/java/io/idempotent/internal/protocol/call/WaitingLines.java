@@ -157,6 +157,9 @@ final class WaitingLines {
         /** A call that has asked goes on asking, because its transaction may hold a lock that all others need. */
         private boolean hasBeenFirst;
 
+        /** Calls that have passed each other have all been first, so they must take turns with their requests. */
+        private boolean isAsking;
+
         private OptionalLong requestStart = OptionalLong.empty();
 
         Waiter(Line line) {
@@ -172,6 +175,10 @@ final class WaitingLines {
             return hasBeenFirst || line.findFirst().filter(this::equals).isPresent();
         }
 
+        private boolean isAnotherAsking() {
+            return line.waiters.stream().anyMatch(other -> !equals(other) && other.isAsking && !other.hangs());
+        }
+
         private boolean hangs() {
             return requestStart.isPresent() && ticker.getAsLong() - requestStart.getAsLong() >= HANG;
         }
@@ -179,7 +186,8 @@ final class WaitingLines {
         @Override
         public Acquisition contactStore(Supplier<Acquisition> request) {
             synchronized (lines) {
-                hasBeenFirst |= mayAsk();
+                isAsking = mayAsk();
+                hasBeenFirst |= isAsking;
                 requestStart = OptionalLong.of(ticker.getAsLong());
             }
             try {
@@ -190,6 +198,7 @@ final class WaitingLines {
                 return reply;
             } finally {
                 synchronized (lines) {
+                    isAsking = false;
                     requestStart = OptionalLong.empty();
                 }
             }
@@ -212,7 +221,7 @@ final class WaitingLines {
         @Override
         public boolean mayAsk() {
             synchronized (lines) {
-                return isFirst() && !line.isClaimedHere() && line.yieldLeft() <= 0;
+                return isFirst() && !isAnotherAsking() && !line.isClaimedHere() && line.yieldLeft() <= 0;
             }
         }
 

@@ -4,12 +4,11 @@ package io.idempotent.internal.store.sql;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 
-import io.idempotent.internal.protocol.store.LruMaps;
+import io.idempotent.internal.store.sql.statement.SqlStatement;
 import io.idempotent.spi.Digest;
-import io.idempotent.spi.Owner;
 
 /**
  * Replaces a retired row by the row of a reservation. It does so in one transaction, so that a waiting claim always finds
@@ -24,12 +23,7 @@ final class RowReplacement {
     /** A waiting claim that has locked a free row's index entry takes the row well within this time. */
     private static final Duration PATIENCE = Duration.ofMillis(500);
 
-    private static final int MAX_ROWS = 1000;
-
     private final SqlDatabase database;
-
-    /** Has the {@link System#nanoTime} at which a free row was first found locked, by the row's last owner. */
-    private final Map<Owner, Long> lockedSince = LruMaps.create(MAX_ROWS);
 
     sealed interface Result {
         record Replaced(long id) implements Result {}
@@ -37,6 +31,7 @@ final class RowReplacement {
         /** The row has changed, so the reservation must read it again. */
         record Changed() implements Result {}
 
+        /** Another call has the row, so it holds the key. */
         record Locked() implements Result {}
     }
 
@@ -45,32 +40,45 @@ final class RowReplacement {
     }
 
     Result run(Digest digest, Row row, ReservationWriter writer) throws Exception {
-        Result result;
+        Optional<Result> result;
         try {
-            result = database.inNewTransaction(session -> replace(session, digest, row, writer));
+            result = retryWhileEmpty(() -> database.inNewTransaction(session -> replace(session, digest, row, writer)));
         } catch (Exception failure) {
             if (database.fault(failure).isLockTimeout() && reinstate(row)) {
                 return new Result.Changed();
             }
             throw failure;
         }
-        return result instanceof Result.Locked && hasBeenLockedForLong(row) && reinstate(row)
-                ? new Result.Changed()
-                : result;
+        if (result.isPresent()) {
+            return result.get();
+        }
+        return reinstate(row) ? new Result.Changed() : new Result.Locked();
     }
 
-    /** Does not wait for the row if the dialect can avoid that, because its own lock would keep a claim from its turn. */
-    private Result replace(Session session, Digest digest, Row row, ReservationWriter writer) throws SQLException {
+    private static Optional<Result> retryWhileEmpty(Callable<Optional<Result>> replacing) throws Exception {
+        Optional<Result> result = replacing.call();
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (result.isEmpty() && System.nanoTime() - deadline < 0) {
+            Backoff.pause(/* tries= */ 3);
+            result = replacing.call();
+        }
+        return result;
+    }
+
+    /**
+     * Returns empty if the row is free, but its index entry is locked. It does not wait if the dialect can avoid that,
+     * because its own lock would keep a claim from its turn.
+     */
+    private Optional<Result> replace(Session session, Digest digest, Row row, ReservationWriter writer)
+            throws SQLException {
         Optional<RowClaims> claims = database.dialect().rowClaims();
         if (claims.isPresent() && !claims.get().lockForDeletion(session, digest)) {
-            return new Result.Locked();
+            boolean isFree = session.first(SqlStatement.LOCK_AS_READ, found -> true, row.asRead())
+                    .isPresent();
+            return isFree ? Optional.empty() : Optional.of(new Result.Locked());
         }
-        return writer.replace(session, row).<Result>map(Result.Replaced::new).orElseGet(Result.Changed::new);
-    }
-
-    private boolean hasBeenLockedForLong(Row row) {
-        long now = System.nanoTime();
-        return now - lockedSince.computeIfAbsent(row.owner(), any -> now) >= PATIENCE.toNanos();
+        return Optional.of(
+                writer.replace(session, row).<Result>map(Result.Replaced::new).orElseGet(Result.Changed::new));
     }
 
     private boolean reinstate(Row row) throws Exception {
