@@ -119,10 +119,16 @@ final class Cluster implements AutoCloseable {
 
     /** Changes the records of an article's keys. It does nothing if Redis has them alone. */
     void updateRecords(String article, String assignments) {
+        changeRecords(article, "UPDATE idempotency_reservation SET " + assignments);
+    }
+
+    void deleteRecords(String article) {
+        changeRecords(article, "DELETE FROM idempotency_reservation");
+    }
+
+    private void changeRecords(String article, String statement) {
         if (hasRecordsInDatabase()) {
-            int rows = nodes.get(2)
-                    .execute("UPDATE idempotency_reservation SET " + assignments + " WHERE key_text LIKE '%" + article
-                            + "%'");
+            int rows = nodes.get(2).execute(statement + " WHERE key_text LIKE '%" + article + "%'");
             if (rows == 0) {
                 throw new IllegalStateException("The article has no record");
             }

@@ -10,6 +10,7 @@ import java.util.concurrent.CountDownLatch;
 
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
 import io.idempotent.OperationInProgressException;
+import io.idempotent.internal.store.sql.Row.FencingToken;
 import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.TestDatabase;
@@ -118,6 +119,24 @@ class UnharmedWaitersTest {
         assertThat(otherNode.inTransaction(addOne)).isEqualTo(3);
         open.release();
         impatient.get();
+    }
+
+    @Test
+    void freeLock_isTakenWhileThePurgeDeletesItsRow() throws Exception {
+        Callable<Integer> addOne = () -> stock.reject(article, () -> stock.addOne(article));
+        addOne.call();
+        cluster.updateRecords(article, "expires_at = 1, attempt = " + FencingToken.MAX_ATTEMPT);
+        Pause uncommitted = new Pause();
+        Caller<Integer> purge = uncommitted.holds(() -> cluster.thirdNode().inTransaction(() -> {
+            cluster.deleteRecords(article);
+            return uncommitted.before(() -> 0);
+        }));
+
+        Caller<Integer> caller = new Caller<>(addOne).untilItIsIn("ReservationWriter");
+        uncommitted.release();
+
+        purge.get();
+        assertThat(caller.get()).isEqualTo(2);
     }
 
     private static boolean isAdmitted(Callable<Integer> call) {

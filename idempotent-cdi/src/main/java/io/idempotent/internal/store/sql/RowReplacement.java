@@ -31,7 +31,7 @@ final class RowReplacement {
         /** The row has changed, so the reservation must read it again. */
         record Changed() implements Result {}
 
-        /** Another call has the row, so it holds the key. */
+        /** Another call has locked or replaced the row. */
         record Locked() implements Result {}
     }
 
@@ -58,7 +58,9 @@ final class RowReplacement {
     private static Optional<Result> retryWhileEmpty(Callable<Optional<Result>> replacing) throws Exception {
         Optional<Result> result = replacing.call();
         long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (result.isEmpty() && System.nanoTime() - deadline < 0) {
+        while (result.isEmpty()
+                && System.nanoTime() - deadline < 0
+                && !Thread.currentThread().isInterrupted()) {
             Backoff.pause(/* tries= */ 3);
             result = replacing.call();
         }
@@ -67,12 +69,13 @@ final class RowReplacement {
 
     /**
      * Returns empty if the row is free, but its index entry is locked. It does not wait if the dialect can avoid that,
-     * because its own lock would keep a claim from its turn.
+     * because its own lock would keep a claim from its turn. It does wait for an expired row, whose lock may be the purge's.
      */
     private Optional<Result> replace(Session session, Digest digest, Row row, ReservationWriter writer)
             throws SQLException {
         Optional<RowClaims> claims = database.dialect().rowClaims();
-        if (claims.isPresent() && !claims.get().lockForDeletion(session, digest)) {
+        boolean isExpired = row.retentionLeft() <= 0;
+        if (claims.isPresent() && !isExpired && !claims.get().lockForDeletion(session, digest)) {
             boolean isFree = session.first(SqlStatement.LOCK_AS_READ, found -> true, row.asRead())
                     .isPresent();
             return isFree ? Optional.empty() : Optional.of(new Result.Locked());
