@@ -139,6 +139,25 @@ class UnharmedWaitersTest {
         assertThat(caller.get()).isEqualTo(2);
     }
 
+    /** The search for the missing row must begin no snapshot, because a transaction that has written cannot drop it. */
+    @Test
+    void waiterWhoseRowWasReplaced_readsWhatTheHolderWrites() throws Exception {
+        stock.inTransaction(() -> stock.await(article, () -> stock.addOne(article)));
+        Pause held = new Pause();
+        Caller<Integer> holder =
+                held.holds(() -> otherNode.await(article, () -> held.before(() -> otherNode.addOne(article))));
+        String written = cluster.newArticle();
+        Caller<Integer> waiter = new Caller<>(() -> stock.inTransaction(() -> {
+                    stock.setTotal(written, 1);
+                    return stock.await(article, () -> stock.addOne(article));
+                }))
+                .untilItWaits();
+        held.release();
+
+        assertThat(holder.get()).isEqualTo(2);
+        assertThat(waiter.get()).isEqualTo(3);
+    }
+
     private static boolean isAdmitted(Callable<Integer> call) {
         try {
             return call.call() > 0;

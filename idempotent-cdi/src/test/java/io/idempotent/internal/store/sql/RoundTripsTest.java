@@ -224,7 +224,7 @@ class RoundTripsTest extends Samples {
     @DatabaseSource({
         "POSTGRESQL, WAIT, 3 4 2 6 13, ",
         "POSTGRESQL, REJECT, 3 4 2 6 13, ",
-        "MARIADB, WAIT, 5 6 4 7 23, 7 8 6 7 25",
+        "MARIADB, WAIT, 5 6 4 8 24, 7 8 6 8 26",
         "MARIADB, REJECT, 5 6 3 7 13, 7 8 6 10 18"
     })
     void uncontendedLock_takesTheExpectedRoundTrips(

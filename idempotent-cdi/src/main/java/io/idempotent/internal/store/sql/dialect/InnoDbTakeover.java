@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.dialect;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -29,20 +28,15 @@ import io.idempotent.spi.Acquisition;
  * there nor waits for the shared lock that a rejected insert has left.
  */
 final class InnoDbTakeover {
+    private static final String BY_ID = """
+            SELECT {columns_without_lease}
+            FROM {reservation} r FORCE INDEX (PRIMARY) WHERE r.id = :id AND r.digest = :digest""";
+
+    /** Cannot be a subquery of {@link #LOCK}, because MariaDB would then begin a snapshot even if the row is gone. */
+    private static final Sql READ = Sql.of(Locks.NONE, BY_ID);
+
     /** Does not wait, because two locks in opposite order would then deadlock, and roll a caller back. */
-    private static final String LOCKED_ROW =
-            " FROM {reservation} r FORCE INDEX (PRIMARY) WHERE r.id = :id AND r.digest = :digest FOR UPDATE NOWAIT";
-
-    private static final Sql LOCK = Sql.of(Locks.NONE, "SELECT {columns_without_lease}, NULL AS seen" + LOCKED_ROW);
-
-    /**
-     * Also returns the row's state in the transaction's snapshot, if the row has the same owner there. FOR UPDATE does
-     * not apply to the subquery, which runs only once the row is locked.
-     */
-    private static final Sql LOCK_AND_COMPARE = Sql.of(Locks.NONE, """
-            SELECT {columns_without_lease},
-              (SELECT s.state FROM {reservation} s FORCE INDEX (PRIMARY) WHERE s.id = r.id AND s.owner = r.owner) AS seen
-            """ + LOCKED_ROW);
+    private static final Sql LOCK = Sql.of(Locks.NONE, BY_ID + " FOR UPDATE NOWAIT");
 
     /** Leaves the attempt number and its copy in {@code ask_at} alone, because a claim has no fencing token. */
     private static final String UPDATE = """
@@ -60,7 +54,7 @@ final class InnoDbTakeover {
 
     private static final Sql UPDATE_ABANDONED = Sql.of(Locks.SEVERAL, UPDATE + " AND {absent}");
 
-    static final List<Sql> STATEMENTS = List.of(LOCK, LOCK_AND_COMPARE, UPDATE_ENDED, UPDATE_ABANDONED);
+    static final List<Sql> STATEMENTS = List.of(READ, LOCK, UPDATE_ENDED, UPDATE_ABANDONED);
 
     private final Dialect dialect;
     private final Session session;
@@ -74,14 +68,7 @@ final class InnoDbTakeover {
 
     /** The result of trying to lock the row. */
     private sealed interface Locking {
-        /** The state is that of the row's owner in the snapshot, if the query has looked for it and found it. */
-        record Locked(Row row, Optional<State> inSnapshot) implements Locking {
-            static Locking read(ResultSet found) throws SQLException {
-                return new Locked(
-                        Row.readWithoutLease(found),
-                        Optional.ofNullable(found.getString("seen")).map(State::of));
-            }
-        }
+        record Locked(Row row) implements Locking {}
 
         record Busy() implements Locking {}
 
@@ -93,7 +80,7 @@ final class InnoDbTakeover {
         if (rule instanceof SnapshotRule.Reject reject) {
             return runUnlessStale(old, reject);
         }
-        Locking locking = lock(LOCK, old);
+        Locking locking = lock(old);
         return locking instanceof Locking.Locked locked ? Optional.of(take(locked.row(), old)) : replyTo(locking);
     }
 
@@ -104,7 +91,8 @@ final class InnoDbTakeover {
      */
     private Optional<Acquisition> runUnlessStale(OldRow old, SnapshotRule.Reject rule) throws SQLException {
         InnoDbSavepoint start = InnoDbSavepoint.setForClaim(session);
-        Locking first = lock(LOCK_AND_COMPARE, old);
+        Locking first = lock(old);
+        Optional<Row> inSnapshot = first instanceof Locking.Locked ? read(READ, old) : Optional.empty();
         start.rollBack(session);
         if (!(first instanceof Locking.Locked current)) {
             return replyTo(first);
@@ -112,12 +100,12 @@ final class InnoDbTakeover {
         if (!mayBeFree(current.row(), old)) {
             return Optional.of(UnknownEnd.IN_PROGRESS);
         }
-        if (current.inSnapshot().isEmpty()) {
+        if (!inSnapshot.map(Row::owner).equals(Optional.of(current.row().owner()))) {
             return Optional.of(StaleSnapshotException.ofChangedRow(old));
         }
         Optional<Acquisition> reply = run(old, new SnapshotRule.Ignore());
-        boolean missesCommit =
-                current.inSnapshot().get() == State.IN_PROGRESS && current.row().state() == State.RELEASED_BY_COMMIT;
+        boolean missesCommit = inSnapshot.orElseThrow().state() == State.IN_PROGRESS
+                && current.row().state() == State.RELEASED_BY_COMMIT;
         if (missesCommit && reply.orElse(UnknownEnd.IN_PROGRESS) instanceof Acquisition.Acquired) {
             rule.onStaleRun().run();
         }
@@ -128,17 +116,21 @@ final class InnoDbTakeover {
         return failed instanceof Locking.Gone ? Optional.empty() : Optional.of(UnknownEnd.IN_PROGRESS);
     }
 
-    private Locking lock(Sql query, OldRow old) throws SQLException {
-        Parameters row =
-                Parameters.of("id", old.id()).and("digest", claim.reservation().digest());
+    private Locking lock(OldRow old) throws SQLException {
         try {
-            return session.first(query, Locking.Locked::read, row).orElseGet(Locking.Gone::new);
+            return read(LOCK, old).<Locking>map(Locking.Locked::new).orElseGet(Locking.Gone::new);
         } catch (SQLException failure) {
             if (dialect.fault(failure) == Fault.LOCKED) {
                 return new Locking.Busy();
             }
             throw failure;
         }
+    }
+
+    private Optional<Row> read(Sql query, OldRow old) throws SQLException {
+        Parameters row =
+                Parameters.of("id", old.id()).and("digest", claim.reservation().digest());
+        return session.first(query, Row::readWithoutLease, row);
     }
 
     /** A row that is not released counts as free only if it still belongs to the attempt that was seen to be expired. */
