@@ -64,6 +64,7 @@ final class LockClaims {
         }
         Reservation wanted = call.reservation(owner);
         Optional<Acquisition> reply = inPlace.claimLock(wanted, ruleOf(call));
+        boolean wasRowReplaced = false;
         for (int round = 0; reply.isEmpty() && round < ROUNDS; round++) {
             Optional<Sighting> seen = reads.readPromptly(watch, () -> inPlace.prepare(wanted));
             if (seen.isEmpty()) {
@@ -72,6 +73,11 @@ final class LockClaims {
             reply = seen.get() instanceof Sighting.Taken taken
                     ? Optional.of(taken.reply())
                     : inPlace.claimSighted(seen.get(), wanted, Completion.FREE, ruleOf(call));
+            wasRowReplaced = reply.isEmpty() && seen.get().oldRow().isPresent();
+        }
+        if (wasRowReplaced) {
+            // Another call has just taken the lock. A read would begin a snapshot that misses that call's changes.
+            return UnknownEnd.IN_PROGRESS;
         }
         return reply.orElseGet(() -> inPlace.claimAfterReading(wanted, ruleOf(call)));
     }

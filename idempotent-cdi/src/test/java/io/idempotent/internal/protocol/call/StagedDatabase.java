@@ -34,6 +34,7 @@ public final class StagedDatabase extends StagedStore implements DatabaseStore, 
     public final Map<Digest, ChildKeyUse> childKeyUses = new ConcurrentHashMap<>();
     public final List<Completion> restartedRetentions = new CopyOnWriteArrayList<>();
     public volatile Transition replyToChildKeyUse = Transition.APPLIED;
+    public volatile Optional<InPlaceClaims> inPlaceClaims = Optional.empty();
 
     private final AtomicLong fence = new AtomicLong();
 
@@ -149,7 +150,7 @@ public final class StagedDatabase extends StagedStore implements DatabaseStore, 
 
     @Override
     public Optional<InPlaceClaims> inPlaceClaims() {
-        return Optional.empty();
+        return inPlaceClaims;
     }
 
     @Override
