@@ -54,7 +54,8 @@ final class LockClaims {
 
     /**
      * Makes the first try of a lock that waits. It claims the key in place if the database can, and needs a second
-     * connection only for a row that this node does not know. If the pool has none, it reads in its own transaction.
+     * connection only for a row that this node does not know. If the pool has none, it reads in its own transaction,
+     * unless it has just seen the row disappear.
      */
     Acquisition claimToWait(Call call, Owner owner, Supplier<Acquisition> ordinaryClaim) {
         RecordWatch watch = RecordWatch.of(call.operation().store()).orElse(null);
@@ -76,7 +77,7 @@ final class LockClaims {
             wasRowReplaced = reply.isEmpty() && seen.get().oldRow().isPresent();
         }
         if (wasRowReplaced) {
-            // Another call has just taken the lock. A read would begin a snapshot that misses that call's changes.
+            // Another call has probably taken the lock. A read would begin a snapshot that misses that call's changes.
             return UnknownEnd.IN_PROGRESS;
         }
         return reply.orElseGet(() -> inPlace.claimAfterReading(wanted, ruleOf(call)));

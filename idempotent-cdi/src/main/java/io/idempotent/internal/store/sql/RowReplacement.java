@@ -74,11 +74,15 @@ final class RowReplacement {
     private Optional<Result> replace(Session session, Digest digest, Row row, ReservationWriter writer)
             throws SQLException {
         Optional<RowClaims> claims = database.dialect().rowClaims();
-        boolean isExpired = row.retentionLeft() <= 0;
-        if (claims.isPresent() && !isExpired && !claims.get().lockForDeletion(session, digest)) {
+        if (claims.isPresent() && !claims.get().lockForDeletion(session, digest)) {
             boolean isFree = session.first(SqlStatement.LOCK_AS_READ, found -> true, row.asRead())
                     .isPresent();
-            return isFree ? Optional.empty() : Optional.of(new Result.Locked());
+            if (isFree) {
+                return Optional.empty();
+            }
+            if (row.retentionLeft() > 0) {
+                return Optional.of(new Result.Locked());
+            }
         }
         return Optional.of(
                 writer.replace(session, row).<Result>map(Result.Replaced::new).orElseGet(Result.Changed::new));
