@@ -44,6 +44,8 @@ final class Project {
     private Project(String endpoint) throws IOException, InterruptedException {
         folder = Files.createTempDirectory(Path.of("target"), "project-").toAbsolutePath();
         Files.copy(Path.of("pom.xml"), folder.resolve("pom.xml"));
+        // Without this folder, Maven would use the options of an enclosing project, which can hide a plugin's output.
+        Files.createDirectory(folder.resolve(".mvn"));
         copy(Path.of("src"), folder.resolve("src"));
         Path servlet = folder.resolve("src/retry-safety/documents/RetrySafetyServlet.java");
         Files.writeString(servlet, Files.readString(servlet).replace("api/documents", endpoint));
