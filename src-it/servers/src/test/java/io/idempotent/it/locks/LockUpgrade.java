@@ -4,7 +4,9 @@ package io.idempotent.it.locks;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 import io.idempotent.OperationInProgressException;
 import io.idempotent.StoreUnavailableException;
@@ -28,6 +30,7 @@ public final class LockUpgrade {
 
     private final LockTraffic traffic;
     private final String article;
+    private final Map<Http, Caller> joinedCallers = new HashMap<>();
 
     public LockUpgrade(LockTraffic traffic) throws SQLException {
         this.traffic = traffic;
@@ -36,6 +39,12 @@ public final class LockUpgrade {
 
     /** Checks that both nodes get the lock, but never together. */
     public void shareBetween(Http old, Http current) throws SQLException {
+        shareBetween(old, Caller.JOINED, current);
+    }
+
+    /** Does the same with another kind of joined caller on the old node. */
+    void shareBetween(Http old, Caller joinedOnOld, Http current) throws SQLException {
+        joinedCallers.put(old, joinedOnOld);
         for (Caller caller : CALLERS) {
             for (Http node : List.of(old, current, old)) {
                 traffic.run(StockCall.of(node, caller, article));
@@ -68,7 +77,8 @@ public final class LockUpgrade {
     private List<StockCall> newCalls(Http... nodes) {
         List<StockCall> calls = new ArrayList<>();
         for (Http node : nodes) {
-            CALLERS.forEach(caller -> calls.add(StockCall.of(node, caller, article)));
+            calls.add(StockCall.of(node, joinedCallers.getOrDefault(node, Caller.JOINED), article));
+            calls.add(StockCall.of(node, Caller.OWN_TRANSACTION, article));
         }
         return calls;
     }

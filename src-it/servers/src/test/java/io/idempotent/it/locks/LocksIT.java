@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.idempotent.it.archive.shop.Shop;
+import io.idempotent.it.locks.app.Caller;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.PayaraMicroServer;
@@ -101,7 +102,8 @@ class LocksIT {
         server.start(Map.of(), List.of(old, first, second));
 
         LockUpgrade lock = new LockUpgrade(traffic);
-        lock.shareBetween(new Http(server.address(old)), new Http(server.address(first)));
+        // On 1.8.0, a joined caller that has waited misses the holder's changes unless it reads with FOR UPDATE.
+        lock.shareBetween(new Http(server.address(old)), Caller.JOINED_FOR_UPDATE, new Http(server.address(first)));
         lock.takeTurnsOn(new Http(server.address(first)), new Http(server.address(second)));
     }
 

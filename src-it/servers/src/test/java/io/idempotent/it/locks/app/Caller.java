@@ -10,6 +10,8 @@ public enum Caller {
     OWN_TRANSACTION,
     /** An EJB calls {@code Articles.restock} first in its transaction. */
     JOINED,
+    /** An EJB takes the same lock first in its transaction, and then reads with {@code FOR UPDATE}. */
+    JOINED_FOR_UPDATE,
     /** The request calls {@code GoodsReceipts.receive} outside a transaction. */
     RECEIPT,
     /** An EJB calls {@code GoodsReceipts.receive}. */

@@ -37,6 +37,11 @@ public class StockDesk {
         recipes.restock(article);
     }
 
+    public void lockAndAddForUpdate(String article) {
+        recipes.lock(article);
+        stock.addOneForUpdate(article);
+    }
+
     public void receive(String delivery, String article) {
         recipes.receive(delivery, article);
     }

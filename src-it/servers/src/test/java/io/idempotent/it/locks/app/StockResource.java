@@ -75,6 +75,7 @@ public class StockResource {
             case EJB_METHOD -> desk.add(article);
             case OWN_TRANSACTION -> recipes.restock(article);
             case JOINED -> desk.restock(article);
+            case JOINED_FOR_UPDATE -> desk.lockAndAddForUpdate(article);
             case RECEIPT -> recipes.receive(delivery, article);
             case RECEIPT_IN_EJB -> desk.receive(delivery, article);
             case LOCKS_FIRST -> desk.lockAndAdd(articles);
