@@ -39,7 +39,7 @@ class SessionUpgradeTest {
 
     /** The ids have the extension on WildFly, and lack it on GlassFish. */
     @ParameterizedTest
-    @CsvSource({"1.5.0, ''", "1.6.0, .jar", "1.7.0, .jar", "1.8.0, .jar"})
+    @CsvSource({"1.5.0, ''", "1.6.0, .jar", "1.7.0, .jar", "1.8.0, .jar", "1.9.0, .jar"})
     void sessionOfARelease_loadsAndDeduplicates(String version, String extension) throws Exception {
         Path folder = Release.named(version).folder();
         Jars released = new Jars(folder.resolve("idempotent-cdi.jar"), folder.resolve("idempotent-jaxrs-filter.jar"));
