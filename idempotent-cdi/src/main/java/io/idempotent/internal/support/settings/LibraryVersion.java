@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** The version of this jar, and the order of the library's versions. */
 public final class LibraryVersion {
     /** This is a constant, because a shaded jar or a native image no longer has the library's manifest. */
-    public static final String COMPILED = "1.9.0";
+    public static final String COMPILED = "1.9.1";
 
     private static final Pattern FORMAT = Pattern.compile("(\\d{1,9})\\.(\\d{1,9})(?:\\.(\\d{1,9})(?:-[\\w.-]+)?)?");
 
