@@ -59,6 +59,15 @@ final class Scenario {
         if (additions.contains("application-1.6")) {
             addDrafts();
         }
+        if (additions.contains("application-1.9")) {
+            addXmlResponses();
+        }
+    }
+
+    private void addXmlResponses() {
+        retried(from("ann", keyed("receipts/entity", "xml")));
+        retried(from("ann", keyed("receipts/response", "xml")));
+        retried(from("ann", post("receipts/expression?key=xml")));
     }
 
     private void addDrafts() {
