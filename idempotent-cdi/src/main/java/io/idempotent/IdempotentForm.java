@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>With the setting {@code idempotent.form.one-id-per-request=true}, a Faces request also renders only one id, as in
  * 1.6.0. All forms in its response get the submitted id, or one new id if Faces has executed no hidden field. Use that
- * setting only for pages that were written for 1.6.0; {@code docs/operations/older-releases.md} lists its faults.
+ * setting only for pages that were written for 1.6.0; {@code UPGRADING.md} lists its faults.
  *
  * <p>The bean is request-scoped, so concurrent submissions cannot change each other's ids. A bean of any scope can
  * inject it. A servlet or an MVC controller calls {@link #setHiddenField} with the request's parameter.

@@ -48,10 +48,12 @@ class DeprecatedSettingsTest {
 
     @Test
     void allAreDocumented() throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "reference/defaults.md"));
+        String page = Files.readString(Path.of("..", "UPGRADING.md"));
+        int start = page.indexOf("## Deprecated settings");
+        String section = page.substring(start, page.indexOf("\n## ", start));
 
         assertThat(Pattern.compile("idempotent\\.[a-z.-]+")
-                        .matcher(page.substring(page.indexOf("## Deprecated settings")))
+                        .matcher(section)
                         .results()
                         .map(MatchResult::group))
                 .containsAll(namesRead());

@@ -47,15 +47,16 @@ class SettingsPageTest {
     @BeforeAll
     static void read() throws IOException {
         List<String> lines = new ArrayList<>(Files.readAllLines(Path.of("..", "docs", "reference/settings.md")));
-        List<String> defaults = Files.readAllLines(Path.of("..", "docs", "reference/defaults.md"));
-        lines.addAll(defaults.subList(0, defaults.indexOf("## Deprecated settings")));
+        List<String> upgrading = Files.readAllLines(Path.of("..", "UPGRADING.md"));
+        lines.addAll(upgrading.subList(
+                upgrading.indexOf("## Levels of the defaults"), upgrading.indexOf("## Deprecated settings")));
         String level = "";
         for (String line : lines) {
             List<String> cells = Arrays.stream(line.split("\\|", -1))
                     .map(cell -> cell.strip().replace("`", ""))
                     .toList();
-            if (line.startsWith("## Level ")) {
-                level = line.substring("## Level ".length());
+            if (line.startsWith("### Level ")) {
+                level = line.substring("### Level ".length());
             } else if (line.startsWith("| `idempotent.") && !level.isEmpty()) {
                 SETTINGS.put(cells.get(1), new Row("true, or false below defaults " + level, "boolean", cells.get(2)));
             } else if (line.startsWith("| `idempotent.")) {
