@@ -15,7 +15,16 @@ import jakarta.transaction.UserTransaction;
 import io.idempotent.Idempotency;
 import io.idempotent.IdempotentOperation;
 
-/** Begins and commits its own transaction, so the key must be stored between those two calls. */
+/**
+ * Begins and commits its own transaction, so the key must be stored between those two calls.
+ *
+ * <p>Such an EJB suspends its caller's transaction, and commits by itself, like a callee with {@code REQUIRES_NEW}. An
+ * annotation on the endpoint cannot stop a retry from repeating that write. So the endpoint passes the header
+ * {@code Idempotency-Key}, and this bean calls the programmatic API between {@code begin()} and {@code commit()}. The
+ * key then commits with the document.
+ *
+ * <p>The four limits of a service method in {@code docs/tasks/existing-endpoint.md} apply here, too.
+ */
 @Stateless
 @TransactionManagement(TransactionManagementType.BEAN)
 public class Documents {

@@ -12,7 +12,17 @@ import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InterceptorBinding;
 import jakarta.interceptor.InvocationContext;
 
-/** Records a success only if the method's writes commit, and a failure although they roll back. */
+/**
+ * Records a success only if the method's writes commit, and a failure although they roll back.
+ *
+ * <p>With {@code @Transactional} on the endpoint, your interceptors run inside the transaction. A success that they
+ * record with {@code REQUIRES_NEW} would stay if the commit fails, and a failure that they record in the method's
+ * transaction would roll back. So this interceptor records the success in the method's transaction, and the failure in
+ * a new one. Its flush lets it see a violated constraint.
+ *
+ * <p>If the commit itself fails, or a returned status rolls back, neither is recorded. If your audit goes to a file or
+ * another system, write the success through {@code AfterCommitTasks}.
+ */
 @Interceptor
 @Audit.Binding
 @Priority(Interceptor.Priority.APPLICATION)

@@ -17,7 +17,27 @@ import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.Recovery;
 
-/** Places an order, and catches the failure of an optional step. */
+/**
+ * Places an order, and catches the failure of an optional step.
+ *
+ * <p>An unchecked exception that leaves a transactional bean marks the transaction for rollback. With
+ * {@code @Transactional} on the endpoint, that transaction includes the order, so the order is lost. A request with a
+ * key gets 503, and so does each retry. A request without a key gets the method's own status, such as 201. The library
+ * logs IDEMPOTENT-800, once for each operation.
+ *
+ * <p>The method {@link #cured} runs the step after the commit. As before the migration, the bonus sees the order, and
+ * its failure rolls back only its own writes.
+ *
+ * <p>If the response needs the step's result, the step cannot wait for the commit. Annotate the callee instead, but
+ * check the condition:
+ *
+ * <ul>
+ *   <li>Use {@code dontRollbackOn} only if the callee throws that exception itself, before its first write. Otherwise
+ *       half of its work commits, which {@code assertSafe} does not see.
+ *   <li>Use {@code REQUIRES_NEW} only if the callee needs no row that the method wrote, and may run again on a retry.
+ *       Otherwise it does not find the order, or waits for the method's lock.
+ * </ul>
+ */
 @Path("bonus")
 @RequestScoped
 @Produces("text/plain")

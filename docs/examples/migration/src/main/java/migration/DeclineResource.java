@@ -17,7 +17,13 @@ import io.idempotent.KeyType;
 import io.idempotent.OnErrorStatus;
 import io.idempotent.Recovery;
 
-/** Stores a declined purchase, and then reports an error. */
+/**
+ * Stores a declined purchase, and then reports an error.
+ *
+ * <p>With {@code @Transactional} and {@code @Idempotent}, the returned 500 rolls that write back, with or without a
+ * key. The method {@link #cured} keeps the write with {@code onErrorStatus = COMMIT}. That attribute applies only to
+ * returned responses; for an exception, see {@link PayoutResource}.
+ */
 @Path("decline")
 @RequestScoped
 @Produces("text/plain")

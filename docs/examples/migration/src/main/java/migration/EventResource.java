@@ -19,7 +19,17 @@ import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.Recovery;
 
-/** Places an order, and lets another thread charge it. */
+/**
+ * Places an order, and lets another thread charge it.
+ *
+ * <p>With {@code @Transactional} on the endpoint, that thread starts before the commit, and finds no order. The method
+ * {@link #cured} therefore starts it through {@link AfterCommitTasks}. If the caller has no transaction, such a task
+ * runs at once.
+ *
+ * <p>A method that waits for the other thread's result cannot use a task, because the task starts after the method
+ * ends. Pass that thread the values instead of an id, or leave {@code @Transactional} out, as
+ * {@link #withoutTransaction} does.
+ */
 @Path("events")
 @RequestScoped
 @Produces("text/plain")

@@ -20,7 +20,18 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 
-/** Relies on a flush to report a conflict, and to return a new version. */
+/**
+ * Relies on a flush to report a conflict, and to return a new version.
+ *
+ * <p>With {@code @Transactional} on the endpoint, JPA can delay the {@code INSERT} until the commit, which comes after
+ * the {@code catch}. The caller then gets a 5xx instead of 409, so {@link #cured} flushes inside the {@code try}.
+ * Likewise, {@link #versionCured} flushes before it reads the new version. A generated id can need a flush, too.
+ * {@code assertSafe} sees neither the wrong status nor the stale value.
+ *
+ * <p>A failed flush rolls back all of the method's writes, so respond with an error. A method that goes on to a success
+ * has the fault that {@link BonusResource} describes. If you catch an {@code SQLException} from plain JDBC, rethrow it
+ * or call {@code setRollbackOnly()}.
+ */
 @Path("flush")
 @RequestScoped
 @Produces("text/plain")

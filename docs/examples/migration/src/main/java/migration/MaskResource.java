@@ -16,7 +16,15 @@ import jakarta.ws.rs.QueryParam;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 
-/** Changes an entity only for the response. */
+/**
+ * Changes an entity only for the response.
+ *
+ * <p>The entity used to be detached when the bean returned it. With {@code @Transactional} on the endpoint, it is still
+ * managed, so JPA stores the mask. {@code assertSafe} sees that only if you count the right value.
+ *
+ * <p>The method {@link #cured} detaches the entity, so the row keeps its value. It flushes first, because
+ * {@code detach} discards the entity's pending writes.
+ */
 @Path("mask")
 @RequestScoped
 @Produces("text/plain")

@@ -10,7 +10,14 @@ import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.WhenInProgress;
 
-/** These methods had the transaction before the migration. Each has only gained the key and its annotation. */
+/**
+ * These methods had the transaction before the migration. Each has only gained the key and its annotation.
+ *
+ * <p>The library stores each result as JSON. That fails for an entity with a two-way relation, such as an order whose
+ * lines refer back to it, and for a relation that is not loaded. A call with a key then rolls back, and deployment
+ * warns with IDEMPOTENT-324. Return a Java record, or the entity's id, from which the resource builds its response. Or
+ * annotate the resource method instead, so that the library stores the HTTP response and not the entity.
+ */
 @ApplicationScoped
 public class OrderService {
     @Inject

@@ -15,7 +15,20 @@ import io.idempotent.AnonymousAccess;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 
-/** Pays small amounts. For a large amount, it holds the order for a review, and then throws. */
+/**
+ * Pays small amounts. For a large amount, it holds the order for a review, and then throws.
+ *
+ * <p>Other endpoints also store something and then throw on purpose: they revoke a reused token and throw 401, or count
+ * a failed login. A new {@code @Transactional} rolls that write back, with or without a key. {@code dontRollbackOn}
+ * commits the write, but 401 and 403 release the key, so each retry writes again.
+ *
+ * <p>The method {@link #cured} moves the write into {@link Holds}, which has {@code REQUIRES_NEW} and a key of its own.
+ * Every try gets 403, and the order has one hold. Leave the check of the amount in the endpoint, because an idempotent
+ * method would replay its first verdict.
+ *
+ * <p>If every try must count, as failed logins do, use {@code REQUIRES_NEW} alone. In both cases, the callee must not
+ * write rows that the endpoint has locked.
+ */
 @Path("payouts")
 @RequestScoped
 public class PayoutResource {

@@ -12,7 +12,14 @@ import jakarta.ws.rs.Path;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 
-/** Rejects an edit that is based on an outdated version of its note. */
+/**
+ * Rejects an edit that is based on an outdated version of its note.
+ *
+ * <p>If you copy the client's version into a detached entity, {@code merge} checks that version. With
+ * {@code @Transactional} on the endpoint, the entity is managed, and Hibernate uses the version that it has loaded. A
+ * stale update would then overwrite a newer one, which {@code assertSafe} does not see. So this method compares the
+ * versions itself. A stale edit gets 409, and the retry of a successful edit is replayed.
+ */
 @Path("notes")
 @ApplicationScoped
 public class NoteResource {
