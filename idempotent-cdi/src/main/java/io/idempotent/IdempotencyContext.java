@@ -33,6 +33,9 @@ public interface IdempotencyContext {
      * <p>The result becomes false permanently if the lease is lost, or expires before it can be renewed. Another call
      * may then take the key over, and if that happens, this attempt cannot complete.
      *
+     * <p>If an operator has released the key, the result becomes false at the next renewal. The check asks no database,
+     * so you can make it for every item of a loop.
+     *
      * @return true if the last confirmed lease has not expired, measured by this process's monotonic clock
      * @throws IllegalStateException if no attempt runs on this thread
      */
@@ -43,6 +46,9 @@ public interface IdempotencyContext {
      * stores the highest token it has seen can reject a request from an older attempt.
      *
      * <p>On PostgreSQL, injecting this context makes reservations wait for the disk, so that no crash reuses a token.
+     *
+     * <p>A method that joins its caller's transaction usually inserts its record in that transaction, and so has
+     * neither a lease nor a token. Give it {@code REQUIRES_NEW} if it needs a token.
      *
      * @return the fencing token; empty for {@link Durability#VOLATILE}, for a call without a key, and for a call whose
      *     record is inserted in the method's transaction, as with {@link Durability#CLAIMED}

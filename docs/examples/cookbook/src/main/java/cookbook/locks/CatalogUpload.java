@@ -12,6 +12,13 @@ import io.idempotent.Idempotent;
 import io.idempotent.Recovery;
 import io.idempotent.WhenSucceeded;
 
+/**
+ * Uploads a catalog for hours under a lock, and stops if it loses that lock.
+ *
+ * <p>Suppose that this node freezes for three minutes, and another node takes the lock over. This node then wakes up,
+ * and would go on uploading old pages. {@code isOwner()} ends the loop, and the caller gets the exception. If the node
+ * freezes just after that check, the warehouse rejects the page for its outdated fencing token.
+ */
 @ApplicationScoped
 public class CatalogUpload {
     @Inject

@@ -8,7 +8,16 @@ import jakarta.transaction.Transactional;
 
 import io.idempotent.Idempotent;
 
-/** Receives each delivery once, and the deliveries of one article in turn. */
+/**
+ * Receives each delivery once, and the deliveries of one article in turn.
+ *
+ * <p>A retry is replayed without taking the lock. Another delivery of that article waits, and other articles run at
+ * once. If the lock's {@code waitLimit} passes, this call fails with {@code OperationInProgressException}, and its key
+ * is released for a retry.
+ *
+ * <p>This method can also be a resource method with {@code type = KeyType.HEADER}, whose client then gets 409
+ * {@code in-progress}.
+ */
 @ApplicationScoped
 public class GoodsReceipts {
     @Inject
