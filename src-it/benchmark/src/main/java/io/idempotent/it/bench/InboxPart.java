@@ -32,7 +32,7 @@ final class InboxPart implements Part {
         }
         ratiosByRival.forEach((rival, ratios) -> ratios.publish(
                 setting.report(),
-                rival.equals(InboxRows.TYPICAL) ? Page.MANUAL : Page.INTERNALS,
+                Page.INTERNALS,
                 "Compared with " + rival + ", with " + Selection.callers() + " callers"));
         sizes.publish(setting.report(), "Bytes of a reserved call with a result");
     }

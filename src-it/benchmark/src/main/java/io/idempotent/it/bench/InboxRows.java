@@ -32,7 +32,7 @@ final class InboxRows implements AutoCloseable {
             "dbos");
 
     /** The rival of a typical transaction, whose table is in the manual. */
-    static final String TYPICAL = "five reads and three writes alone";
+    private static final String TYPICAL = "five reads and three writes alone";
 
     private static final String BATCH = "batch of " + Way.BATCH;
     private static final String BARE = "a bare inbox";

@@ -71,7 +71,7 @@ final class LocksPart implements Part {
     }
 
     private void report(Report report) {
-        published.publish(report, "One contended lock, compared with Redisson's `RLock`");
+        published.publish(report, Page.INTERNALS, "One contended lock, compared with Redisson's `RLock`");
         rates.report(report, "Acquisitions of a contended lock per second");
         shares.report(report, "The smaller node's share of the acquisitions");
         rejections.report(report, "Rejected calls of a contended lock");

@@ -56,6 +56,7 @@ final class StartupPart implements Part {
         }
         setting.report()
                 .publishedTable(
+                        Page.INTERNALS,
                         String.format(Locale.ROOT, "A WAR with %,d classes in %d jars", JARS * CLASSES_PER_JAR, JARS),
                         List.of(
                                 "startup",
