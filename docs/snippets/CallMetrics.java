@@ -12,6 +12,13 @@ import io.idempotent.IdempotencyEvent;
 import org.eclipse.microprofile.metrics.MetricRegistry;
 import org.eclipse.microprofile.metrics.Tag;
 
+/**
+ * Records the duration of each call. To count by tenant, add a tag for {@code event.tenant()}.
+ *
+ * <p>This observer does not replace the setting {@code idempotent.microprofile-metrics.enabled}, because most alerts
+ * need the library's other metrics. If a timer is named {@code idempotent_call_duration}, as here, the library leaves
+ * its own out. On Open Liberty, that affects all applications of the server, so choose another name there.
+ */
 @ApplicationScoped
 public class CallMetrics {
     @Inject

@@ -59,11 +59,52 @@ import org.jspecify.annotations.Nullable;
  * The HTTP API for the people who operate the application. It lists calls that are running, have failed or are in doubt
  * (nobody knows whether they took effect). Operators can record whether such a call took effect, run it again, or erase
  * its record. The console page is at {@code idempotent/console}. If your {@code Application} lists its classes itself,
- * add this class to enable the API. {@code docs/operations/monitoring.md} describes the requests.
+ * add this class to enable the API.
  *
  * <p>Only callers with the role that {@code idempotent.http.operators-role} names are served. All others get the
  * response for a URL that does not exist, whatever they send. For that reason one path takes all requests, and no
  * method requires a content type.
+ *
+ * <p><b>Requests.</b> All paths begin with {@code idempotent/}. A {@code POST} needs the headers
+ * {@code Content-Type: application/json} and {@code X-Requested-By}, which can have any value.
+ *
+ * <dl>
+ *   <dt>{@code GET records?state=in-doubt&most=100}
+ *   <dd>Responds with up to 1,000 {@code records}, oldest first. The other states are {@code running} and
+ *       {@code failed}; failed calls come newest first. Both can read the whole table, so do not poll them. The failed
+ *       calls include those that DDL has left in doubt.
+ *   <dt>{@code POST records/search} with {@code {"operation": "charge", "key": ["order-17"]}}
+ *   <dd>Responds with {@code records}, which has one record or none. List all parts of the key, including constant
+ *       text; a job without a key has none. An absent part is {@code null}, or {@code (absent)} in the console. Add
+ *       {@code tenant} and {@code caller} if the key is scoped to them. An {@code Idempotency-Key} is one part, without
+ *       the header's quotes, and its {@code caller} is the user's name, as in
+ *       {@code {"operation": "place-order", "key": ["8e03978e"], "caller": "ann"}}.
+ *   <dt>{@code POST records/search-by-part} with {@code {"part": "SO-7", "most": 100}}
+ *   <dd>Responds with up to 1,000 {@code records}, newest first, each with {@code began} and {@code failed}. If there
+ *       are {@code gaps}, calls may be missing; each gap has a {@code reason}, its {@code operations} and a
+ *       {@code detail}. The search reads the whole table, newest rows first, so do not poll it.
+ *   <dt>{@code GET records/{id}/details}
+ *   <dd>Responds with the record and its {@code began} and {@code failed}, or with 409 if the record has changed.
+ *   <dt>{@code POST records/{id}/{action}} with {@code {"why": "..."}}
+ *   <dd>Responds with {@code {"changed": true}}, or with {@code false} if the record has changed since you read it, or
+ *       with 409 if its state forbids the action. The actions are {@code run-again}, {@code erase}, {@code free},
+ *       {@code happened} with a {@code "result"}, {@code happened-without-result} and {@code ask-again}, which
+ *       {@code docs/operations/runbooks.md} explains. Each action records and logs your name and reason.
+ *   <dt>{@code POST records/{id}/child-key} with {@code {"name": "charge"}}
+ *   <dd>Responds with the {@code childKey}, or with 409 if the record has changed.
+ *   <dt>{@code GET records/jobs?most=100}
+ *   <dd>Responds with {@code jobs}, each with {@code operation}, {@code periodMillis}, {@code lastRun},
+ *       {@code nextDue}, {@code record}, {@code failed} and {@code state}. The state is {@code overdue},
+ *       {@code running} or {@code waiting}, or {@code unknown} if the database has no run. {@code failed} is true if
+ *       the last run has failed. {@code periodMillis} is 0 if a schedule's next tick is unknown. Do not poll this list.
+ *   <dt>{@code GET records/activity}
+ *   <dd>Responds with this node's operations, stores and last hour, and with the number of calls in doubt.
+ * </dl>
+ *
+ * <p>A record has {@code id}, {@code operation}, {@code tenant}, {@code state}, {@code since}, {@code attempts},
+ * {@code leaseUntil}, {@code expiresAt}, {@code timesAsked}, {@code note}, {@code failure}, {@code key} and
+ * {@code childKeys}. A call that threw although its transaction committed has the state {@code succeeded}, and the
+ * exception's class as {@code failure}.
  *
  * <p><b>Not for applications</b>, except to list the class. Call {@link io.idempotent.IdempotencyRecords} instead of
  * its methods.
