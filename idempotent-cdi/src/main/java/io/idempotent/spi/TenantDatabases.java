@@ -11,6 +11,20 @@ import java.util.concurrent.Callable;
  * checks its tables in each tenant's database, and renews leases, reconciles and purges there.
  *
  * <p>Both methods are called on threads of the library, several at once, with an active request context.
+ *
+ * <ul>
+ *   <li>Startup needs no current tenant, because the library reaches each database through {@link #callAs}.
+ *   <li>Look the pools up by their global JNDI names, because the library's threads may not know your
+ *       {@code java:comp} names.
+ *   <li>A new tenant needs no restart, because the library calls {@link #tenants()} at every scan for expired leases,
+ *       by default every ten seconds. If your migrations must run first, list the tenant only afterwards, or set
+ *       {@code idempotent.schema=validate}.
+ *   <li>If a tenant's database is down, only that tenant's calls are rejected, with
+ *       {@link io.idempotent.StoreUnavailableException} or 503.
+ *   <li>Reconcilers run as the call's tenant. For a call without a tenant, they run as any tenant of its database.
+ *   <li>Each scan borrows a connection from each tenant's pool. So a pool shrinks to zero only if its idle timeout is
+ *       shorter than {@code idempotent.reconcile.interval}.
+ * </ul>
  */
 public interface TenantDatabases {
 
