@@ -9,7 +9,12 @@ import jakarta.transaction.Transactional.TxType;
 
 import io.idempotent.Idempotent;
 
-/** Imports each line of a file once, however often the job runs. */
+/**
+ * Imports each line of a file once, however often the job runs.
+ *
+ * <p>Each line has its own transaction, so a bad line does not undo the good ones. A second import of the corrected
+ * file adds only the line that was skipped.
+ */
 @ApplicationScoped
 public class LineImport {
     public record Line(String file, int id, boolean isBad) {}

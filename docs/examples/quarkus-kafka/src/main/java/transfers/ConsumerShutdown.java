@@ -24,6 +24,16 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 /**
  * Leaves messages with the broker once the application stops. Quarkus closes JPA before its connectors, so good
  * messages would fail in between, and become dead letters.
+ *
+ * <p>Those messages fail with "EntityManagerFactory is closed", also without {@code @Idempotent}. List the channels of
+ * your consumers in the setting {@code consumer-shutdown.channels}, separated by commas.
+ *
+ * <p>After SIGTERM, the library waits for a running booking, and its message is acknowledged. A message of a listed
+ * channel stays with the broker if it has not reached your method, or fails from then on. The next node books it, or
+ * dead-letters it if it is bad.
+ *
+ * <p>The new node starts its consumers before your {@code @Startup} methods. Prepare what they need in an observer of
+ * {@code StartupEvent} with a {@code @Priority} below 1000.
  */
 @ApplicationScoped
 public class ConsumerShutdown implements PublisherDecorator {
