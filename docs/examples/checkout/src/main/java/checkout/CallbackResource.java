@@ -24,7 +24,14 @@ import org.jspecify.annotations.Nullable;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** Receives Stripe's callbacks. It needs no key of its own, because each of the ledger's rows has one. */
+/**
+ * Receives Stripe's callbacks. It needs no key of its own, because each of the ledger's rows has one.
+ *
+ * <p>It fetches the charge's current state instead of trusting the event. So a late "failed" finds a paid charge, and
+ * is a duplicate of its booking. If the fetch fails, the sender gets 503 and retries. The same code serves a sender
+ * such as Mollie, whose callback holds only the payment's id. The checkout only adds rows, so its callbacks can run
+ * concurrently.
+ */
 @Path("callbacks")
 @ApplicationScoped
 public class CallbackResource {

@@ -59,6 +59,10 @@ public class Ledger {
         entities.persist(new LedgerEntry(LedgerEntry.Kind.PENDING, charge, 0));
     }
 
+    /**
+     * Books a refund once. Its key includes the payment. Otherwise a second payment's refund with the same number would
+     * get 422, or be dropped if its amount is equal.
+     */
     @Transactional
     @Idempotent(
             name = "book-refund",

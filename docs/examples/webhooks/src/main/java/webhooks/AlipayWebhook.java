@@ -32,7 +32,24 @@ import jakarta.ws.rs.ext.Provider;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-/** For Alipay's domestic Open Platform. */
+/**
+ * For Alipay's domestic Open Platform. The cross-border API has other fields.
+ *
+ * <p>A paid trade has the status {@code TRADE_SUCCESS} or {@code TRADE_FINISHED}. Some products send only the second.
+ * Others send both, the second when the refund period ends, usually a year later. So both statuses book under one key,
+ * whose retention must exceed your refund period.
+ *
+ * <p>If you already take payments, your earlier trades have no record, and their {@code TRADE_FINISHED} is still to
+ * come. For one refund period, skip the trades that are already in your tables, or they are booked again.
+ *
+ * <p>The method takes the form as its entity, because {@code @FormParam} can be empty after a filter has read the body.
+ * In your application, also compare {@code total_amount} with the order's price. If you book refunds, put
+ * {@code trade_no} into their key beside the refund's number.
+ *
+ * @see <a
+ *     href="https://global.alipay.com/developer/helpcenter/detail?categoryId=67617&amp;knowId=201602456511&amp;sceneCode=AC_DEV">When
+ *     Alipay finishes a trade</a>
+ */
 @Path("alipay")
 @RequestScoped
 public class AlipayWebhook {

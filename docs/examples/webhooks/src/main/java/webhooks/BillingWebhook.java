@@ -28,7 +28,18 @@ import com.standardwebhooks.exceptions.WebhookVerificationException;
 import io.idempotent.AnonymousAccess;
 import io.idempotent.Idempotent;
 
-/** For any sender that follows the Standard Webhooks specification. */
+/**
+ * For any sender that follows the Standard Webhooks specification.
+ *
+ * <p>Such a sender reports {@code invoice.created}, and then {@code invoice.paid}, perhaps in two events. This resource
+ * may ignore an event, because its key is the event's id. The invoice's number is the key only in
+ * {@link InvoicePayments}. So each event gets 204, and the invoice is booked once.
+ *
+ * <p>If your sender reports each instalment of an invoice, use the instalment's id as the booking's key. Otherwise only
+ * the first instalment is booked.
+ *
+ * @see <a href="https://www.standardwebhooks.com">Standard Webhooks</a>
+ */
 @Path("billing")
 @RequestScoped
 public class BillingWebhook {

@@ -26,7 +26,12 @@ import jakarta.ws.rs.Produces;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
-/** One endpoint for several providers, each with its own secret. */
+/**
+ * One endpoint for several providers, each with its own secret.
+ *
+ * <p>The provider's name is in the key, but no signature covers it. With a shared secret, a body that is posted to
+ * another provider's path would therefore be booked again.
+ */
 @Path("callbacks")
 @RequestScoped
 public class CallbackResource {

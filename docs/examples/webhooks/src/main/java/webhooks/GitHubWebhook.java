@@ -27,7 +27,23 @@ import jakarta.ws.rs.ext.Provider;
 import io.idempotent.AnonymousAccess;
 import io.idempotent.Idempotent;
 
-/** Only stores the event, because GitHub waits ten seconds and never retries. */
+/**
+ * Only stores the event, because GitHub waits ten seconds and never retries.
+ *
+ * <p>A failed delivery is lost until you redeliver it. A script can do that, except for Sponsors and Marketplace
+ * webhooks. In the webhook's settings, choose the content type {@code application/json}. The filter accepts 25 MiB,
+ * because GitHub sends up to 25 MB.
+ *
+ * <p>The task commits with the call, and {@link Sponsorships} is retried after a failure or a crash. Two hooks can
+ * share a delivery id and report one payment, so {@link SponsorPayments} books by delivery id and sponsorship.
+ *
+ * <p>The signature covers neither header of the key, so a captured request can be resent with a new id. If that
+ * matters, take {@code byte[] body} and use <code>key = "#{body}"</code>, which drops different events with equal
+ * bodies.
+ *
+ * @see <a href="https://docs.github.com/en/webhooks/using-webhooks/handling-failed-webhook-deliveries">Handling
+ *     failed deliveries</a>
+ */
 @Path("github")
 @RequestScoped
 public class GitHubWebhook {

@@ -12,7 +12,15 @@ import jakarta.ws.rs.core.Response;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
-/** Verifies the raw body before the library reads the key, and hands it on to the method. */
+/**
+ * Verifies the raw body before the library reads the key, and hands it on to the method.
+ *
+ * <p>A subclass checks one sender's signature over those raw bytes, and a {@code @NameBinding} ties the subclass to
+ * that sender's method. A forged request gets 403. A body above 1 MiB gets 413, unless the subclass allows more.
+ *
+ * <p>Do not verify inside the idempotent method instead. An exception there does release the key, but duplicates skip
+ * the check.
+ */
 public abstract class SignatureFilter implements ContainerRequestFilter {
     protected static final int MEBIBYTE = 1024 * 1024;
 

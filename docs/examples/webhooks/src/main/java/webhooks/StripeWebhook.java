@@ -20,6 +20,18 @@ import jakarta.ws.rs.ext.Provider;
 import com.stripe.exception.SignatureVerificationException;
 import com.stripe.net.Webhook;
 
+/**
+ * Books Stripe's payments by their PaymentIntent, which succeeds only once.
+ *
+ * <p>This resource books only for {@code payment_intent.succeeded}. The same purchase can also send
+ * {@code charge.succeeded} and {@code checkout.session.completed}. If you book from those, check that the money is
+ * captured, and pass their field {@code payment_intent} to the same method of {@link StripePayments}.
+ *
+ * <p>Store minor units with their currency, because 100 means 1.00 dollars, but 100 yen.
+ *
+ * <p>For events that can recur, such as {@code customer.subscription.updated}, use the event's id as the key, and fetch
+ * the object's current state, because events can arrive out of order.
+ */
 @Path("stripe")
 @RequestScoped
 public class StripeWebhook {
