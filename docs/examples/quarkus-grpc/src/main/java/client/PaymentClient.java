@@ -17,7 +17,11 @@ import payments.api.Payment;
 import payments.api.PaymentsGrpc;
 import payments.api.Receipt;
 
-/** A plain grpc-java client. Its channel repeats a call by itself, and sends the same metadata in each attempt. */
+/**
+ * A plain grpc-java client. Its channel repeats a call by itself, and sends the same metadata in each attempt.
+ *
+ * <p>A hedge is no faster than the first call, because it waits for that call's result.
+ */
 public final class PaymentClient implements AutoCloseable {
     private static final Metadata.Key<String> KEY =
             Metadata.Key.of("idempotency-key", Metadata.ASCII_STRING_MARSHALLER);

@@ -15,7 +15,15 @@ import payments.api.Payment;
 import payments.api.PaymentsGrpc;
 import payments.api.Receipt;
 
-/** Translates between gRPC and {@link PaymentDesk}. It has no transaction, so it responds only after the commit. */
+/**
+ * Translates between gRPC and {@link PaymentDesk}. It has no transaction, so it responds only after the commit.
+ *
+ * <p>The status is {@code UNAVAILABLE} for a rejection that a retry can overcome, such as a database outage, and for
+ * any unexpected exception, because only a retry learns whether a failed commit has succeeded. Other rejections and
+ * business exceptions get a final status, such as {@code INVALID_ARGUMENT} for a reused or missing key.
+ *
+ * <p>A Mutiny service also needs {@code @Blocking}, and returns the result or the status in its {@code Uni}.
+ */
 @GrpcService
 public class PaymentService extends PaymentsGrpc.PaymentsImplBase {
     @Inject

@@ -9,7 +9,12 @@ import jakarta.enterprise.context.ApplicationScoped;
 import com.google.protobuf.MessageLite;
 import io.idempotent.spi.ResultCodec;
 
-/** Stores a result in protobuf's format if its declared type is a generated message, and all other results as JSON. */
+/**
+ * Stores a result in protobuf's format if its declared type is a generated message, and all other results as JSON.
+ *
+ * <p>This bean needs no registration. A call that returns messages inside a list, a record or an {@code Optional} still
+ * fails with {@code ResultNotStorableException}. A protobuf message works as a payload without a codec.
+ */
 @ApplicationScoped
 public class ProtobufCodec implements ResultCodec {
     private final ResultCodec json = ResultCodec.json();

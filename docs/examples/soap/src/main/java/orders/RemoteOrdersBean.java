@@ -9,7 +9,13 @@ import jakarta.inject.Inject;
 
 import orders.contract.Order;
 
-/** Translates between a remote client and the bean, which has the transaction. Rejections pass through unchanged. */
+/**
+ * Translates between a remote client and the bean, which has the transaction. Rejections pass through unchanged.
+ *
+ * <p>The client needs {@code idempotent-cdi} on its class path. Without it, a rejection arrives as an
+ * {@code EJBException} that reports {@code ClassNotFoundException} on WildFly, and {@code MARSHAL} on Payara. The
+ * client needs no JDBC driver for a rejection's cause, which arrives as an exception of the JDK.
+ */
 @Stateless
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class RemoteOrdersBean implements RemoteOrders {

@@ -12,7 +12,13 @@ import jakarta.xml.bind.annotation.XmlType;
 
 import io.idempotent.spi.ResultCodec;
 
-/** Stores generated classes as XML, because JSON-B restores neither a {@code JAXBElement} nor an {@code xsi:type}. */
+/**
+ * Stores generated classes as XML, because JSON-B restores neither a {@code JAXBElement} nor an {@code xsi:type}.
+ *
+ * <p>Without this bean, a call with such a result rolls back with {@code ResultNotStorableException}. The bean needs no
+ * registration. It applies if the method's return type is a generated class, so return the response's wrapper class,
+ * such as {@code PlaceResponse}, in place of a list or a base type.
+ */
 @ApplicationScoped
 public class XmlResultCodec implements ResultCodec {
     private final ResultCodec json = ResultCodec.json();
