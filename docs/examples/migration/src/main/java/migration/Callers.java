@@ -9,7 +9,12 @@ import jakarta.inject.Inject;
 
 import io.idempotent.spi.PrincipalResolver;
 
-/** Names the caller whom the application has authenticated itself. */
+/**
+ * Names the caller whom the application has authenticated itself.
+ *
+ * <p>The request filter {@link ApiKeys} puts the user into a request-scoped bean, from which this resolver reads it. If
+ * the result is empty and the request has no principal, the caller is anonymous.
+ */
 @ApplicationScoped
 public class Callers implements PrincipalResolver {
     @Inject

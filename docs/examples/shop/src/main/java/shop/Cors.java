@@ -12,6 +12,15 @@ import io.idempotent.jaxrs.RepeatableProvider;
 /**
  * Lets a page from another origin send a key, and see that a response is a replay. The filter is repeatable because it
  * only adds headers, so the library need not store each response a second time.
+ *
+ * <p>Only one-time tokens need {@code X-Requested-With}. That header protects against CSRF, so allow it only for
+ * origins that you trust.
+ *
+ * <p>For cookies, pass {@code credentials: "include"} to {@code fetchOnce} and {@code fetchToken}, and let this filter
+ * send {@code Access-Control-Allow-Credentials: true}.
+ *
+ * <p>On Quarkus, you can list the headers in {@code quarkus.http.cors.headers} and
+ * {@code quarkus.http.cors.exposed-headers} instead of writing a filter.
  */
 @Provider
 @RepeatableProvider

@@ -15,7 +15,12 @@ import io.idempotent.AnonymousAccess;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 
-/** A new customer cannot authenticate yet, so this method accepts the keys of anonymous callers. */
+/**
+ * A new customer cannot authenticate yet, so this method accepts the keys of anonymous callers.
+ *
+ * <p>Only this method accepts anonymous requests, and the others still reject them. Its clients must send random keys,
+ * such as UUIDs: if two customers choose the same key, the second gets 422 {@code key-reused}.
+ */
 @Path("sign-ups")
 @RequestScoped
 public class SignUpResource {

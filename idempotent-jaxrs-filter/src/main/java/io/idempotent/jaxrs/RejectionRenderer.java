@@ -13,6 +13,12 @@ import jakarta.ws.rs.core.Response;
  *     response.type("application/json").entity(new ApiError(rejection.code(), rejection.detail()));
  * }
  * </pre>
+ *
+ * <p>You can also set another status, as in {@code response.status(423)}. Keep {@code Retry-After}, by which clients
+ * decide whether to retry. Keep {@code code} as a field of the top-level object, because the browser client reads it.
+ *
+ * <p>Your method's own errors do not pass the renderer. A catch-all {@code ExceptionMapper} does not turn a rejection
+ * into a 500, because the library has a more specific mapper.
  */
 @FunctionalInterface
 public interface RejectionRenderer {
