@@ -69,7 +69,7 @@ class GuideIT extends WithBrowser {
 
     @Test
     void formWithAToken_placesEachOrderOnce_withRedisAndAfterItsLoss() throws Exception {
-        Page tokens = Page.of("tasks/browser.md");
+        Page tokens = Page.of("start/tokens.md");
         Page addingRedis = Page.of("operations/redis.md");
         int postgresPort = createDatabase(addingRedis);
         try (RedisProcess redis = RedisProcess.started();

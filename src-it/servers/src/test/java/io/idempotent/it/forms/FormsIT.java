@@ -111,7 +111,7 @@ class FormsIT {
         String script =
                 Files.readString(RunningShop.SOURCES.resolve("webapp/order.js")).replace("api/", "");
 
-        assertThat(Page.of("tasks/browser.md").blocks("html"))
+        assertThat(Page.of("start/tokens.md").blocks("html"))
                 .singleElement()
                 .asString()
                 .endsWith(page.replace("api/", "").replace(" src=\"order.js\">", ">\n" + script));
