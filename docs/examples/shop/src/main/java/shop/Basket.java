@@ -10,7 +10,16 @@ import java.util.UUID;
 import jakarta.enterprise.context.SessionScoped;
 import jakarta.inject.Named;
 
-/** The articles that a customer has chosen and not yet ordered, and the key of their order. */
+/**
+ * The articles that a customer has chosen and not yet ordered, and the key of their order.
+ *
+ * <p>Synchronize every method that changes the basket. The recipe works with or without Ajax. The idempotent method
+ * belongs to another bean, {@link Orders}, because a bean's call to its own method is not intercepted. That method
+ * takes a snapshot's values instead of entities, throws if the snapshot is empty, and returns the snapshot in its
+ * receipt.
+ *
+ * <p>Let the confirmation show what is still in the basket, as {@code placed.xhtml} does.
+ */
 @Named
 @SessionScoped
 public class Basket implements Serializable {
