@@ -66,6 +66,16 @@ public interface IdempotencyContext {
      * {@link Idempotent#period()}, successive runs get the same key too. If each run needs its own key, put a value
      * that identifies the run, such as its date, into the name.
      *
+     * <p>A retry with another payload must not send a child key that a failed attempt has used, because the provider
+     * would replay its first result. With {@code idempotent.reject-reused-child-keys}, which the recommended defaults
+     * turn on, this method then throws {@link KeyReusedException}. If the failed attempt has crashed, or has used all
+     * names in {@link Idempotent#childKeys()}, it throws for any name, because the library cannot know which other
+     * child keys were sent.
+     *
+     * <p>That check needs the failed call's record. There is none with Redis alone, or if the call has inserted its
+     * record in the transaction that rolled back. Use {@link Durability#DURABLE} with {@code REQUIRES_NEW}, or check
+     * the provider's reply. A custom store does not record child keys, so always check the reply there.
+     *
      * @param name distinguishes several downstream calls of one method; not blank
      * @return 32 lower-case hexadecimal digits, as {@code docs/internals/digest.md} defines them
      * @throws IllegalStateException if no attempt runs on this thread

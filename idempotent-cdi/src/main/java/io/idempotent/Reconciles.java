@@ -13,7 +13,8 @@ import jakarta.inject.Qualifier;
 
 /**
  * Names the operation that a {@link io.idempotent.spi.Reconciler} bean is for. Each operation with
- * {@link Recovery#RECONCILE} needs exactly one.
+ * {@link Recovery#RECONCILE} needs exactly one, or deployment fails. For an operation from a builder, set
+ * {@code recovery(Recovery.RECONCILE)}, and give this annotation the operation's name.
  *
  * <pre>{@code
  * @ApplicationScoped

@@ -9,7 +9,15 @@ import io.smallrye.reactive.messaging.MutinyEmitter;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 
-/** Sends the outbox's messages. A crash can repeat one, so each has an id by which the receiver deduplicates. */
+/**
+ * Sends the outbox's messages. A crash can repeat one, so each has an id by which the receiver deduplicates.
+ *
+ * <p>The message's id becomes the key of the Kafka record. A plain {@code Emitter.send} would return before the broker
+ * has the message, so its task would be deleted too early.
+ *
+ * <p>Copy two settings from {@code application.properties}, which has their reasons:
+ * {@code mp.messaging.outgoing.orders.acks} and {@code outbox.heartbeat}.
+ */
 @ApplicationScoped
 public class Publisher {
     @Inject

@@ -16,7 +16,11 @@ import jakarta.ws.rs.Path;
 
 import io.idempotent.Idempotent;
 
-/** Commits an order together with its message, which is published afterwards. */
+/**
+ * Commits an order together with its message, which is published afterwards.
+ *
+ * <p>The message's id is random, because an order's number may not be valid in a header.
+ */
 @Path("orders")
 @RequestScoped
 public class OrderResource {

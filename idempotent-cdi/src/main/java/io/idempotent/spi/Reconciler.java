@@ -19,6 +19,9 @@ package io.idempotent.spi;
  * {@link Verdict#didNotHappen}, so that the next call runs again with the same
  * {@link DoubtfulAttempt#childKey(String) child key}. That second option is safe only if the remote system still
  * deduplicates by that key, and the data stays missing until somebody retries.
+ *
+ * <p>A call whose transaction commits despite an exception is never reconciled. A call that would join its caller's
+ * transaction is rejected, because that caller's rollback would remove the call's record.
  */
 @FunctionalInterface
 public interface Reconciler {
