@@ -10,7 +10,7 @@
     <!-- Key expressions need the names of parameters. -->
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <postgresql.version>42.7.13</postgresql.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <wildfly.version>39.0.1.Final</wildfly.version>
     <wildfly.home>${project.build.directory}/dependency/wildfly-${wildfly.version}</wildfly.home>
     <payara.home>${project.build.directory}/dependency/payara6</payara.home>
@@ -108,11 +108,11 @@
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.15.0</version>
+        <version>3.16.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.6</version>
+        <version>3.6.1</version>
       </plugin>
       <plugin>
         <artifactId>maven-war-plugin</artifactId>
@@ -160,7 +160,7 @@
       <!-- Each server has its own EJB client library, so its tests need their own JVM. -->
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.5.6</version>
+        <version>3.6.1</version>
         <executions>
           <execution>
             <id>wildfly</id>

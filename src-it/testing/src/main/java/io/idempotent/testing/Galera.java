@@ -132,7 +132,7 @@ public final class Galera implements AutoCloseable {
 
     /** Returns the URL of node 0 or 1. */
     public String url(int node) {
-        return "jdbc:mariadb://" + Loopback.HOST + ":" + ports.get(node) + "/shop?user=root";
+        return "jdbc:mariadb://" + Loopback.HOST + ":" + ports.get(node) + "/shop?user=root&sslMode=DISABLED";
     }
 
     @Override

@@ -103,6 +103,6 @@ final class MariaDb {
     private static String url(int port, String database) {
         return MySql.replacesMariaDb()
                 ? MySql.url(port, database)
-                : "jdbc:mariadb://127.0.0.1:" + port + "/" + database + "?user=root";
+                : "jdbc:mariadb://127.0.0.1:" + port + "/" + database + "?user=root&sslMode=DISABLED";
     }
 }

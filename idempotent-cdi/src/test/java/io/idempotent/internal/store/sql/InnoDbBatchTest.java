@@ -49,7 +49,7 @@ class InnoDbBatchTest extends AbstractSqlTest {
     }
 
     private String url(String driver) {
-        return server().url().replaceFirst("jdbc:\\w+", "jdbc:" + driver).replace("&sslMode=DISABLED", "");
+        return server().url().replaceFirst("jdbc:\\w+", "jdbc:" + driver);
     }
 
     private SqlStore node(AgroalDataSource pool) throws Exception {

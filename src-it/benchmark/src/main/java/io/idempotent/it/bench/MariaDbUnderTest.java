@@ -42,7 +42,7 @@ final class MariaDbUnderTest extends InnoDbUnderTest {
 
     @Override
     String url(int port, String database) {
-        return "jdbc:mariadb://127.0.0.1:" + port + "/" + database + "?user=root";
+        return "jdbc:mariadb://127.0.0.1:" + port + "/" + database + "?user=root&sslMode=DISABLED";
     }
 
     @Override
