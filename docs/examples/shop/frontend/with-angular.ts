@@ -13,7 +13,9 @@ import { type FetchOnceOptions, interceptOnce, withKeyScope } from "idempotent-j
 import { firstValueFrom, Observable } from "rxjs";
 import type { Transfer, TransferList } from "./transfer";
 
+// A request gets a key if its context has this token, whose value is the request's options.
 const ONCE = new HttpContextToken<FetchOnceOptions | null>(() => null);
+// An interceptor class passes `(keyed) => next.handle(keyed)` in place of `next`.
 const once: HttpInterceptorFn = (request, next) => {
   const options = request.context.get(ONCE);
   return options ? new Observable(interceptOnce(request, next, options)) : next(request);
