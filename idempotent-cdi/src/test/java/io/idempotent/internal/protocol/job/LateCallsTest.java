@@ -102,7 +102,7 @@ class LateCallsTest {
         };
     }
 
-    /** The timeline of a paused node in {@code docs/special-cases/jobs.md}. */
+    /** The timeline of a paused node in {@code docs/internals/jobs.md}. */
     @Test
     void pausedNode_warnsOfTheOlderTick_andRunsTheNextOne() throws Exception {
         gap = 60;
