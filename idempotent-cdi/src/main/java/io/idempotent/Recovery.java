@@ -15,6 +15,11 @@ public enum Recovery {
     /**
      * The method is safe to run again. When the lease has expired, the next call takes the key over and runs the
      * method.
+     *
+     * <p>If a method without a transaction throws, its key is released at once. After a timeout or a cancellation the
+     * work may still be running, so the key stays locked until the lease expires. But a connect, pool or SQL timeout
+     * proves that nothing is running, and so releases the key at once. If you wrap such an exception in your own, keep
+     * it as the cause.
      */
     RETRY,
     /**
