@@ -24,9 +24,35 @@ import org.junit.jupiter.api.parallel.Isolated;
  * <p>Bean Validation checks entities and the methods of beans, as on a server. The setting
  * {@code idempotent-junit.validation=false} turns that off.
  *
- * <p>The setting {@code idempotent-junit.ejbs=true} also runs the session beans of the project and of its jars, with
- * their transactions. The setting {@code idempotent-junit.jpa=eclipselink} opens the persistence units with the
- * project's EclipseLink instead of Hibernate.
+ * <p>JPA runs on Hibernate 6.6, unless the project has its own version. A {@code persistence.xml} of version 3.2
+ * (Jakarta EE 11) needs {@code org.hibernate.orm:hibernate-core} 7 in test scope. The setting
+ * {@code idempotent-junit.jpa=eclipselink} opens the persistence units with the project's EclipseLink instead, without
+ * weaving.
+ *
+ * <p>The setting {@code idempotent-junit.ejbs=true} also runs the session beans of the project and of its jars:
+ *
+ * <ul>
+ *   <li>Transaction attributes, a {@code UserTransaction}, application and system exceptions, {@code setRollbackOnly}
+ *       and interceptors work as on a server. So do {@code @Startup}, {@code @DependsOn}, {@code @Lock},
+ *       {@code @Remove} and a {@code @Remote} interface.
+ *   <li>For {@code @EJB}, the type and {@code beanName} choose the bean, also in an interceptor or a test. JNDI names
+ *       are ignored.
+ *   <li>An {@code @Asynchronous} method runs on another thread, and the end of the test waits for it.
+ *   <li>A {@code @Schedule}, or a timer that a bean creates at startup, never fires. Message-driven beans do not run.
+ *   <li>Suppose that a {@code REQUIRED} method is an {@code AFTER_SUCCESS} observer, or is called by one. With
+ *       EclipseLink, the method gets a new transaction, as on Payara. With Hibernate, the test fails, because WildFly
+ *       loses that method's writes. {@code REQUIRES_NEW} works on both.
+ *   <li>{@code @RolesAllowed} allows every call. The caller is your {@code Principal} bean, or else {@code anonymous}.
+ *   <li>The test fails if it reaches {@code isCallerInRole}, a timer that a call creates, JMS or another resource,
+ *       unless it has a stand-in for that {@code SessionContext}, {@code TimerService} or resource. A stand-in is a
+ *       bean or a producer of that type.
+ *   <li>The test fails if it reaches a JNDI lookup, {@code SessionSynchronization} or an extended persistence context.
+ *   <li>The test fails if it reaches transactions, interceptors or injections that {@code ejb-jar.xml} declares. It
+ *       applies only the descriptor's application exceptions, and only those in {@code META-INF/ejb-jar.xml}.
+ * </ul>
+ *
+ * <p>In these cases, the test fails even if your code catches the exception. Otherwise it could pass without having run
+ * what a server runs.
  *
  * <p>Under {@code @TestInstance(PER_CLASS)}, the tests of a class share their beans and their database. A subclass or
  * a {@code @Nested} class inherits this annotation, and can add to it with one of its own.
