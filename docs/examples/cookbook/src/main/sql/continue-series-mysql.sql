@@ -1,5 +1,7 @@
 -- Lets a series of DocumentNumbers continue after the numbers that the application has issued, on MariaDB and MySQL.
 -- Change only the query named issued. It may return a row for each series and tenant.
+-- If the last number was 20061, the next one is 20062.
+-- With a TenantResolver, select a row for each tenant, with its id in place of NULL.
 -- The statement never lowers a series, so it may run again.
 INSERT INTO idempotency_series (digest, tenant_id, series, last_number)
 WITH issued AS (

@@ -44,7 +44,8 @@ public interface IdempotentOperation<T> {
      * <p>An item is skipped if its key belongs to a completed call, or to an earlier item in the list. Any exception,
      * checked or not, rolls back the whole transaction. The batch joins the caller's transaction if there is one,
      * unless the operation is {@link TransactionBoundary#REQUIRES_NEW}. If one item caused the exception, a suppressed
-     * {@link BatchItemException} has the item's index.
+     * {@link BatchItemException} has the item's index. Retry the batch after an {@link OperationInProgressException} or
+     * a {@link TransactionLostException}.
      *
      * <p>All items must belong to one tenant, and the operation cannot have {@code dontRollbackOn}.
      * {@link WhenSucceeded#REJECT} does not apply to a batch. Under {@link WhenSucceeded#RUN_AGAIN}, an item runs even
@@ -81,6 +82,9 @@ public interface IdempotentOperation<T> {
      * its transaction cannot commit, for example after {@link IdempotencyContext#markNotDone()}. Later items still run,
      * even if they have the same key. The exception is a key whose transaction timed out during the callback. That key
      * does not run again, because some connection pools commit the writes that follow a timeout.
+     *
+     * <p>If a key occurs twice in one batch, the second item is {@link CallResult.Status#REPLAYED}, or
+     * {@link CallResult.Status#FAILED} if its payload differs.
      *
      * <p>A failure that no item caused ends the batch with an exception, as does an {@link Error} or an interrupt. Some
      * items may have committed by then. Retry the whole batch: the committed items are then skipped as duplicates,

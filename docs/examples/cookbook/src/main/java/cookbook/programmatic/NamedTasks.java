@@ -35,7 +35,14 @@ public class NamedTasks {
         return lock.key(name).runWithStatus(task) == CallResult.Status.RAN;
     }
 
-    /** Returns false if the task was skipped, because it is running or has run within the period. */
+    /**
+     * Returns false if the task was skipped, because it is running or has run within the period. The task runs in a
+     * transaction, so its writes commit once per period.
+     *
+     * <p>A builder's period is always a duration. Each task has an operation of its own, because their periods can
+     * differ. An operation keeps its options until the node restarts, so {@code build()} rejects another period for the
+     * same name.
+     */
     public boolean runOncePer(Duration period, String name, KeyedCall.Action task) throws Exception {
         IdempotentOperation<Void> job =
                 idempotency.operation("task-" + name).period(period).build();
