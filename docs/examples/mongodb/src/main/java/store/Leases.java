@@ -18,6 +18,9 @@ import static store.StoredRecord.id;
 /**
  * Stores renewed leases in a collection of their own, by owner. MongoDB aborts a transaction that writes a document
  * which has changed since the transaction began. So if a renewal wrote the record, no long call could complete it.
+ *
+ * <p>Before {@code acquire} takes a running record over, it marks the expired lease as ended, so that a late renewal gets
+ * {@code LOST}.
  */
 final class Leases {
     private final Documents leases;

@@ -15,7 +15,13 @@ import com.mongodb.client.ClientSession;
 import com.mongodb.client.MongoClient;
 import org.jspecify.annotations.Nullable;
 
-/** Gives each JTA transaction one MongoDB transaction, which the application and the store share. */
+/**
+ * Gives each JTA transaction one MongoDB transaction, which the application and the store share. It enlists the session
+ * with the {@code TransactionManager} at its first use, and keeps it in the {@code TransactionSynchronizationRegistry}.
+ *
+ * <p>On Quarkus, inject both. On an application server, look up {@code java:comp/TransactionSynchronizationRegistry} and
+ * the server's own JNDI name for the manager, which on Payara is {@code java:appserver/TransactionManager}.
+ */
 public final class MongoTransactions {
     private static final int WRITE_CONFLICT = 112;
 

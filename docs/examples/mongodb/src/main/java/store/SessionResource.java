@@ -54,7 +54,11 @@ final class SessionResource implements XAResource {
         isUnused = true;
     }
 
-    /** Reports an unknown outcome as a rollback, too. The record then shows the library, or a retry, which it was. */
+    /**
+     * Reports an unknown outcome as a rollback, too, because a transaction manager can report a success after
+     * {@code XAER_RMFAIL}. If the commit did succeed, the record shows that, and the call or its retry returns the result.
+     * On Payara, also log the failure here, because that server drops the cause of an {@code XAException}.
+     */
     @Override
     public synchronized void commit(Xid xid, boolean onePhase) throws XAException {
         try (session) {
@@ -64,6 +68,7 @@ final class SessionResource implements XAResource {
         }
     }
 
+    /** Always fails, because JTA calls this method only if the transaction has a second resource. */
     @Override
     public int prepare(Xid xid) throws XAException {
         close();

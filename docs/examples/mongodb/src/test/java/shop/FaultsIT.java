@@ -31,7 +31,18 @@ import static testing.Processes.eventually;
 
 /**
  * Two nodes work under load on a replica set of three. Each test pauses one order on the first node, and causes a fault.
- * Afterwards the client retries that order, and all orders are counted.
+ * Afterwards the client retries that order, and all orders are counted. That order must exist exactly once.
+ *
+ * <pre>
+ * fault                                        the first request gets   orders before the retry
+ * kill -9 of the node before the commit        no response              0
+ * kill -9 of the node after the commit         no response              1
+ * the database rejects the commit              5xx                      0
+ * the JTA transaction times out                5xx                      0
+ * the method outlasts its first lease          200                      1
+ * the database fails over before the commit    5xx                      0
+ * the database fails over after the commit     200 or 5xx               1
+ * </pre>
  */
 class FaultsIT {
     private static final String[] SETTINGS = {

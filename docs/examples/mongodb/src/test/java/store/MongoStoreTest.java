@@ -46,7 +46,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static store.StoredRecord.id;
 import static testing.Processes.eventually;
 
-/** Runs all contracts of the test kit against a real replica set, in real JTA transactions. */
+/**
+ * Runs all contracts of the test kit against a real replica set, in real JTA transactions.
+ *
+ * <p>The transaction manager is Narayana's, which needs no server. Outside Quarkus, add
+ * {@code org.jboss.narayana.jta:narayana-jta:7.3.3.Final}, {@code org.jboss.logging:jboss-logging:3.6.1.Final} and
+ * {@code jakarta.platform:jakarta.jakartaee-api:10.0.0}.
+ */
 class MongoStoreTest extends StoreContract implements StoreFixture {
     static final TransactionManager MANAGER =
             jtaPropertyManager.getJTAEnvironmentBean().getTransactionManager();
