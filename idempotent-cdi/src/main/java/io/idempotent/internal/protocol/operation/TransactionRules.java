@@ -75,16 +75,6 @@ public record TransactionRules(
         FOR_EACH_CALL
     }
 
-    /** Returns the default rules, for an operation without transaction annotations. */
-    public static TransactionRules standard() {
-        return new TransactionRules(
-                Start.BETWEEN_INTERCEPTORS,
-                List.of(),
-                List.of(),
-                new Rollback(false, true),
-                ApplicationExceptions.ANNOTATED);
-    }
-
     /** Returns the rules for an operation that was defined with a builder. */
     public static TransactionRules ofProgram(
             Map<String, Object> members, TransactionBoundary boundary, Rollback rollback) {

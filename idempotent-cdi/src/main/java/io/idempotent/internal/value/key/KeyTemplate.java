@@ -128,27 +128,16 @@ public final class KeyTemplate {
     }
 
     /**
-     * Reads key and payload from the arguments of a call.
+     * Reads the key and the payload from the arguments of a call.
      *
      * @param operation the operation's name, for exceptions
+     * @param type with {@code OPTIONAL_PARAM}, a missing key part gives a {@linkplain CallKey#isMissing missing} key
+     *     instead of an exception
      * @param arguments the arguments in the order of the parameters
-     * @return the key
-     * @throws KeyInvalidException if a part of the key is null, blank, too long or has no canonical form, or anything cannot be
-     *     read
+     * @param warnings is told of arguments whose classes do not suit the key
+     * @throws KeyInvalidException if a part of the key is null, blank, too long or has no canonical form, or if an
+     *     argument cannot be read
      */
-    public CallKey read(String operation, @Nullable Object[] arguments) {
-        return read(operation, KeyType.PARAM, arguments);
-    }
-
-    /**
-     * Reads the key and the payload from the arguments of a call. If the type is {@code OPTIONAL_PARAM}, a missing key
-     * part gives a {@linkplain CallKey#isMissing missing} key instead of an exception.
-     */
-    public CallKey read(String operation, KeyType type, @Nullable Object[] arguments) {
-        return read(operation, type, arguments, (message, text) -> {});
-    }
-
-    /** Also reports the classes of the arguments that do not suit the key. */
     public CallKey read(
             String operation, KeyType type, @Nullable Object[] arguments, BiConsumer<Message, String> warnings) {
         return read(operation, type, arguments, arguments, warnings);

@@ -54,7 +54,7 @@ public final class StagedApplication {
     final Queue<Runnable> background = new ArrayDeque<>();
     public Executor backgroundExecutor = background::add;
     public Optional<JoinedCalls> joinedCalls = Optional.empty();
-    public TransactionRules rules = TransactionRules.standard();
+    public TransactionRules rules = TestOperations.DEFAULT_RULES;
     public AsyncCommit asyncCommit = new AsyncCommit(false);
     public final Drivers drivers = new Drivers(
             transactions,

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import io.idempotent.TransactionBoundary;
+import io.idempotent.internal.protocol.operation.ApplicationExceptions;
 import io.idempotent.internal.protocol.operation.AsyncCommit;
 import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.protocol.operation.Operation;
@@ -25,6 +26,14 @@ import io.idempotent.testing.DefaultsLevel;
 
 /** Operations for tests that drive the protocol themselves. */
 public final class TestOperations {
+    /** The rules of an operation without transaction annotations. */
+    static final TransactionRules DEFAULT_RULES = new TransactionRules(
+            TransactionRules.Start.BETWEEN_INTERCEPTORS,
+            List.of(),
+            List.of(),
+            new Settings.Rollback(false, true),
+            ApplicationExceptions.ANNOTATED);
+
     private static final Settings DEFAULTS = SettingsReader.read(
             setting -> Optional.of(DefaultsLevel.NEWEST).filter(level -> setting.equals(DefaultsLevel.SETTING)));
 
@@ -66,7 +75,7 @@ public final class TestOperations {
                 keys,
                 isAsync,
                 asyncCommit,
-                TransactionRules.standard(),
+                DEFAULT_RULES,
                 new Warnings(definition.name(), List.of()));
     }
 }

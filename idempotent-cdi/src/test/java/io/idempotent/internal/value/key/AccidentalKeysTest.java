@@ -12,6 +12,7 @@ import io.idempotent.Refusal;
 import org.hibernate.proxy.LazyInitializer;
 import org.junit.jupiter.api.Test;
 
+import static io.idempotent.internal.value.key.Keys.readKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -137,7 +138,7 @@ class AccidentalKeysTest {
         cycle.add(cycle);
         KeyTemplate template = new KeyCompiler(Desk.class.getMethod("any", Object.class), Desk.class, "any")
                 .compile(List.of("job"), List.of("#{id}"), true);
-        assertThatThrownBy(() -> template.read("op", new Object[] {cycle}))
+        assertThatThrownBy(() -> readKey(template, new Object[] {cycle}))
                 .hasMessageContaining("the part #{id} of the payload is cyclic, or nested more than 32 levels deep");
         assertThatThrownBy(() -> KeyTemplate.ofValues("op", new Object[] {1}, new Object[] {cycle}))
                 .hasMessageContaining("the part number 1 of the payload is cyclic");

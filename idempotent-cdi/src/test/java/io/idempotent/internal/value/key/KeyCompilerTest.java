@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import static io.idempotent.internal.value.key.Keys.readKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests which key expressions fail deployment, and that each message shows the correct expression. */
@@ -543,9 +544,9 @@ class KeyCompilerTest {
         KeyCompiler foreign = new KeyCompiler(named, nameless, "here");
         foreign.compile(List.of("#number"), List.of(), true);
         assertThat(foreign.problems()).singleElement().asString().contains("@IdempotencyKey");
-        assertThat(new KeyCompiler(marked, nameless, "here")
-                        .compile(List.of(), List.of(), false)
-                        .read("op", new Object[] {"4711"})
+        assertThat(readKey(
+                                new KeyCompiler(marked, nameless, "here").compile(List.of(), List.of(), false),
+                                new Object[] {"4711"})
                         .text())
                 .isEqualTo("4711");
     }

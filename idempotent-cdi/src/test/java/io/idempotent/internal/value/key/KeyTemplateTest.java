@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import static io.idempotent.internal.value.key.Keys.readKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -106,44 +107,43 @@ class KeyTemplateTest {
     void template_framesTextsAndValues() {
         KeyTemplate plan = plan("two", "order-#{a}-#{b}");
 
-        CallKey keys = plan.read("op", new Object[] {"1", "2"});
+        CallKey keys = readKey(plan, new Object[] {"1", "2"});
 
         assertThat(keys.parts()).extracting(CanonicalValue::text).containsExactly("order-", "1", "-", "2");
         assertThat(keys.text()).isEqualTo("order-1-2");
-        assertThat(plan.read("op", new Object[] {"1-2", "3"}).parts())
-                .isNotEqualTo(plan.read("op", new Object[] {"1", "2-3"}).parts());
+        assertThat(readKey(plan, new Object[] {"1-2", "3"}).parts())
+                .isNotEqualTo(readKey(plan, new Object[] {"1", "2-3"}).parts());
     }
 
     @Test
     void quotedText_isText() {
-        assertThat(plan("any", "#{'#{x}{}${y}'} #{value}")
-                        .read("op", new Object[] {1})
+        assertThat(readKey(plan("any", "#{'#{x}{}${y}'} #{value}"), new Object[] {1})
                         .text())
                 .isEqualTo("#{x}{}${y} 1");
     }
 
     @Test
     void severalTemplates_areJoinedForDisplay() {
-        CallKey keys = plan("order", "#{channel}", "#{order.number}").read("op", new Object[] {ORDER, "wechat"});
+        CallKey keys = readKey(plan("order", "#{channel}", "#{order.number}"), new Object[] {ORDER, "wechat"});
         assertThat(keys.text()).isEqualTo("wechat|4711");
         assertThat(keys.payload()).isEqualTo(Fingerprint.NONE);
     }
 
     @Test
     void markedParameters_areTheKeyInTheirOrder() {
-        CallKey keys = plan("marked").read("op", new Object[] {"wechat", 5, 4711L});
+        CallKey keys = readKey(plan("marked"), new Object[] {"wechat", 5, 4711L});
         assertThat(keys.parts())
                 .containsExactly(
                         CanonicalValue.text("wechat"),
                         CanonicalValue.ofKey(4711).orElseThrow());
-        assertThatThrownBy(() -> plan("marked").read("op", new Object[] {"wechat", 5, null}))
+        assertThatThrownBy(() -> readKey(plan("marked"), new Object[] {"wechat", 5, null}))
                 .hasFieldOrPropertyWithValue("refusal", Refusal.KEY_MISSING)
                 .hasMessageContaining("@IdempotencyKey number");
     }
 
     @Test
     void constantKey_isOneForAllCalls() {
-        assertThat(plan("nothing", "nightly-close").read("op", new Object[0]).parts())
+        assertThat(readKey(plan("nothing", "nightly-close"), new Object[0]).parts())
                 .containsExactly(CanonicalValue.text("nightly-close"));
     }
 
@@ -179,7 +179,7 @@ class KeyTemplateTest {
                 new Bean(""),
                 new Order(null, null, null, null),
                 new Order(" ", null, new Customer("", Optional.empty()), List.of()))) {
-            assertThatThrownBy(() -> plan.read("op", new Object[] {value}))
+            assertThatThrownBy(() -> readKey(plan, new Object[] {value}))
                     .hasFieldOrPropertyWithValue("refusal", Refusal.KEY_MISSING)
                     .hasMessageContaining("'op'")
                     .hasMessageContaining(expression)
@@ -294,7 +294,7 @@ class KeyTemplateTest {
                     .hasMessageNotContaining("secret");
         }
         KeyTemplate payload = template("any", List.of("x"), List.of("#{value.failing}"));
-        assertThatThrownBy(() -> payload.read("op", new Object[] {new Bean("secret")}))
+        assertThatThrownBy(() -> readKey(payload, new Object[] {new Bean("secret")}))
                 .isInstanceOf(KeyInvalidException.class)
                 .hasMessageNotContaining("secret");
     }
@@ -309,7 +309,7 @@ class KeyTemplateTest {
         for (int i = 0; i < 20_000; i++) {
             List<Object> pair = List.of(value(random, pieces), value(random, pieces));
             arguments.add(pair);
-            List<CanonicalValue> key = plan.read("op", pair.toArray()).parts();
+            List<CanonicalValue> key = readKey(plan, pair.toArray()).parts();
             digests.add(DigestEncoder.digest(Optional.empty(), Optional.empty(), "op", key));
         }
         assertThat(digests).hasSameSizeAs(arguments);
@@ -332,10 +332,9 @@ class KeyTemplateTest {
         try {
             TimeZone.setDefault(TimeZone.getTimeZone(zone));
             KeyTemplate plan = plan("two", "#{a}", "#{b}");
-            CallKey here =
-                    plan.read("op", new Object[] {new BigDecimal("99.9"), Instant.parse("2026-03-08T06:30:00Z")});
-            CallKey there = plan.read(
-                    "op", new Object[] {new BigDecimal("99.90"), OffsetDateTime.parse("2026-03-08T14:30:00+08:00")});
+            CallKey here = readKey(plan, new Object[] {new BigDecimal("99.9"), Instant.parse("2026-03-08T06:30:00Z")});
+            CallKey there = readKey(
+                    plan, new Object[] {new BigDecimal("99.90"), OffsetDateTime.parse("2026-03-08T14:30:00+08:00")});
             assertThat(here).isEqualTo(there);
             assertThat(here.text()).isEqualTo("99.9|2026-03-08T06:30:00Z");
         } finally {
@@ -346,18 +345,17 @@ class KeyTemplateTest {
     @Test
     void displayText_isBoundedAndStorable() {
         KeyTemplate plan = plan("two", "#{a}", "#{b}");
-        String text = plan.read("op", new Object[] {"x".repeat(252), "a\0\ud83d\ude00"})
-                .text();
+        String text =
+                readKey(plan, new Object[] {"x".repeat(252), "a\0\ud83d\ude00"}).text();
         assertThat(text).hasSize(255).endsWith("|a\ufffd").doesNotContain("\0");
-        assertThat(plan.read("op", new Object[] {"x".repeat(253), "\ud83d\ude00"})
-                        .text())
+        assertThat(readKey(plan, new Object[] {"x".repeat(253), "\ud83d\ude00"}).text())
                 .hasSize(254);
-        assertThat(plan.read("op", new Object[] {"\ud83d", "\n" + "b"}).text()).isEqualTo("\ufffd|\ufffdb");
+        assertThat(readKey(plan, new Object[] {"\ud83d", "\n" + "b"}).text()).isEqualTo("\ufffd|\ufffdb");
     }
 
     @Test
     void toString_showsNoValue() {
-        assertThat(plan("any", "#{value}").read("op", new Object[] {"secret"}).toString())
+        assertThat(readKey(plan("any", "#{value}"), new Object[] {"secret"}).toString())
                 .doesNotContain("secret");
     }
 
@@ -370,7 +368,7 @@ class KeyTemplateTest {
                     4,
                     () -> IntStream.range(0, 5_000).allMatch(i -> {
                         Order order = new Order("n" + i, null, new Customer("c" + i, Optional.empty()), null);
-                        return plan.read("op", new Object[] {order, i}).text().equals("n" + i + "-c" + i + "|" + i);
+                        return readKey(plan, new Object[] {order, i}).text().equals("n" + i + "-c" + i + "|" + i);
                     })));
             for (Future<Boolean> answer : answers) {
                 assertThat(answer.get()).isTrue();
@@ -381,11 +379,11 @@ class KeyTemplateTest {
     }
 
     private static Object payload(KeyTemplate plan, Order order) {
-        return plan.read("op", new Object[] {order, "c"}).payload();
+        return readKey(plan, new Object[] {order, "c"}).payload();
     }
 
     private static String read(String expression, Object value) {
-        return plan("any", expression).read("op", new Object[] {value}).text();
+        return readKey(plan("any", expression), new Object[] {value}).text();
     }
 
     private static KeyTemplate plan(String method, String... key) {

@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
 
+import io.idempotent.KeyType;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.value.key.KeyTemplate.CallKey;
 
@@ -39,7 +40,12 @@ final class Keys {
         KeyCompiler compiler = compiler(method);
         KeyTemplate template = compiler.compile(key, List.of(), false);
         assertThat(compiler.problems()).isEmpty();
-        return template.read("op", arguments);
+        return readKey(template, arguments);
+    }
+
+    /** Returns the key of a call of the operation "op", which requires a key. Warnings are ignored. */
+    static CallKey readKey(KeyTemplate template, Object[] arguments) {
+        return template.read("op", KeyType.PARAM, arguments, (message, text) -> {});
     }
 
     List<CanonicalValue> parts(String method, String key, Object argument) {

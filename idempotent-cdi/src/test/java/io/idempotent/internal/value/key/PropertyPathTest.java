@@ -17,6 +17,7 @@ import io.idempotent.Refusal;
 import io.idempotent.internal.support.settings.Problem;
 import org.junit.jupiter.api.Test;
 
+import static io.idempotent.internal.value.key.Keys.readKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -115,7 +116,7 @@ class PropertyPathTest {
     }
 
     private static List<String> texts(String method, Object... arguments) {
-        return plan(method).read("op", arguments).parts().stream()
+        return readKey(plan(method), arguments).parts().stream()
                 .map(CanonicalValue::text)
                 .toList();
     }
