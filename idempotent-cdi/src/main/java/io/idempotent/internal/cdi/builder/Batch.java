@@ -37,12 +37,14 @@ import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.protocol.store.CustomStore;
 import io.idempotent.internal.store.datasource.tenant.TenantCheck;
 import io.idempotent.internal.support.platform.TransactionTimeout;
+import io.idempotent.internal.support.types.NotThreadSafe;
 import io.idempotent.spi.Digest;
 
 /**
  * Turns an application's list into calls, and runs them either all or nothing, or with a separate result for each item.
  * An instance is used once, by one thread.
  */
+@NotThreadSafe
 final class Batch<E> {
     private final Drivers drivers;
     private final TenantCheck tenantCheck;

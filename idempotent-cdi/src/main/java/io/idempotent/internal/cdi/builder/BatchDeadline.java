@@ -8,12 +8,14 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import io.idempotent.KeyedCall;
+import io.idempotent.internal.support.types.NotThreadSafe;
 
 /**
  * Aborts the transaction of a batch between two items if the transaction timeout is near. After such an abort, all
  * items can safely run again. If the timeout struck in the middle of an item instead, running that item again would not
  * be safe. One thread uses an instance, for one transaction.
  */
+@NotThreadSafe
 final class BatchDeadline {
     /** The shortest possible transaction timeout. A batch that finishes sooner need not look up its actual timeout. */
     private static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(1);

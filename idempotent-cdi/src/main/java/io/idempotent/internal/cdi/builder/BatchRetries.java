@@ -11,6 +11,7 @@ import io.idempotent.internal.protocol.call.BatchDriver;
 import io.idempotent.internal.protocol.call.BatchDriver.Phase;
 import io.idempotent.internal.protocol.store.StaleSnapshotException;
 import io.idempotent.internal.store.sql.GapLockException;
+import io.idempotent.internal.support.types.NotThreadSafe;
 
 /** Decides whether a failed {@link BatchTransaction} begins again. An instance is used once, by one thread. */
 sealed interface BatchRetries {
@@ -26,6 +27,7 @@ sealed interface BatchRetries {
      * REPEATABLE READ: reading one duplicate takes the snapshot, and another batch then commits a key that the snapshot
      * cannot see. No item has run at that point, so the application notices nothing.
      */
+    @NotThreadSafe
     final class OfClaims implements BatchRetries {
         private static final int TRIES = 4;
 
@@ -51,6 +53,7 @@ sealed interface BatchRetries {
      * the store responds again at once. So one failure does not show that the item is to blame, and only a second one
      * counts. A conflict with another transaction never counts.
      */
+    @NotThreadSafe
     final class OfCustomStoreItem implements BatchRetries {
         private static final Duration CONFLICT_LIMIT = Duration.ofSeconds(10);
         private static final long LONGEST_PAUSE_MILLIS = 100;

@@ -12,14 +12,16 @@ import io.idempotent.internal.protocol.call.BatchDriver;
 import io.idempotent.internal.protocol.call.BatchDriver.Boundary;
 import io.idempotent.internal.protocol.call.BatchDriver.Item;
 import io.idempotent.internal.protocol.call.Drivers;
+import io.idempotent.internal.support.types.NotThreadSafe;
 
 /**
  * Runs items in one transaction, and begins that transaction again if its {@link BatchRetries} say so. A caller's
  * transaction is never retried. An instance is used once, by one thread.
  */
+@NotThreadSafe
 final class BatchTransaction {
     private final Drivers drivers;
-    private volatile BatchDriver driver;
+    private BatchDriver driver;
 
     BatchTransaction(Drivers drivers) {
         this.drivers = drivers;

@@ -39,6 +39,7 @@ import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.ServerLookup;
 import io.idempotent.internal.support.settings.Settings;
 import io.idempotent.internal.support.settings.SettingsReader;
+import io.idempotent.internal.support.types.NotThreadSafe;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.internal.value.result.JsonbResultCodec;
 import io.idempotent.spi.AnswerFormat;
@@ -55,6 +56,7 @@ import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
  * Fails the deployment if the application's methods cannot be made idempotent, and reports all problems at once. This
  * is a build compatible extension, so the same checks run on CDI Full and, at build time, on CDI Lite.
  */
+@NotThreadSafe
 public class DeploymentChecks implements BuildCompatibleExtension {
     /**
      * The name of the Redis client's type. It is a string because only the package {@code redis} may depend on

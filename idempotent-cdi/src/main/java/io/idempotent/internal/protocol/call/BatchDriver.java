@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -16,7 +15,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 import io.idempotent.AlreadySucceededException;
@@ -37,6 +35,7 @@ import io.idempotent.internal.protocol.state.CallState;
 import io.idempotent.internal.protocol.state.Transaction;
 import io.idempotent.internal.protocol.store.DatabaseStore;
 import io.idempotent.internal.protocol.store.LayeredStore;
+import io.idempotent.internal.support.types.NotThreadSafe;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
@@ -48,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * order prevents two batches with common keys from each locking a key that the other needs. Each call that is not a
  * duplicate then runs as an ordinary attempt in the batch's transaction. An instance is used once, by one thread.
  */
+@NotThreadSafe
 public final class BatchDriver {
     private final Supplier<Optional<Transaction>> transactions;
     private final Gate gate;
@@ -63,9 +63,11 @@ public final class BatchDriver {
     private final Map<Digest, Optional<Gate.Decision>> waiting = new HashMap<>();
 
     private final List<Attempt> attempts = new ArrayList<>();
-    private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.CLAIMING);
-    private final AtomicReference<OptionalInt> current = new AtomicReference<>(OptionalInt.empty());
-    private final AtomicReference<@Nullable Call> timedOut = new AtomicReference<>();
+    private OptionalInt current = OptionalInt.empty();
+    private @Nullable Call timedOut;
+
+    /** The thread that ends the transaction also reads the phase, to decide whether an item's event may fire. */
+    private volatile Phase phase = Phase.CLAIMING;
 
     BatchDriver(DriverContext context, SyncDriver driver) {
         this.transactions = context.transactions();
@@ -127,12 +129,12 @@ public final class BatchDriver {
     }
 
     public Phase phase() {
-        return Objects.requireNonNull(phase.get());
+        return phase;
     }
 
     /** Returns the index of the item that made the batch fail, or empty if no single item caused the failure. */
     public OptionalInt failedItem() {
-        return Objects.requireNonNull(current.get());
+        return current;
     }
 
     /**
@@ -140,7 +142,7 @@ public final class BatchDriver {
      * after a timeout. Returns empty if that did not happen.
      */
     public Optional<Call> timedOutCall() {
-        return Optional.ofNullable(timedOut.get());
+        return Optional.ofNullable(timedOut);
     }
 
     /**
@@ -203,19 +205,19 @@ public final class BatchDriver {
             Optional<BatchCompletion> completion = beginCompletion(items);
             List<Integer> ran = new ArrayList<>();
             for (Item item : items) {
-                current.set(OptionalInt.of(item.index()));
+                current = OptionalInt.of(item.index());
                 Optional<Gate.Decision> decision = decideOn(item.call());
                 if (decision.isPresent()) {
-                    phase.set(Phase.RUNNING);
+                    phase = Phase.RUNNING;
                     proceed(decision.get(), item.work(), completion);
                     ran.add(item.index());
                 }
             }
-            current.set(OptionalInt.empty());
+            current = OptionalInt.empty();
             marker.ifPresent(BatchMarker::remove);
             completion.ifPresent(BatchCompletion::finish);
             if (!ran.isEmpty()) {
-                phase.set(Phase.COMMITTING);
+                phase = Phase.COMMITTING;
             }
             return ran;
         } catch (Throwable failure) {
@@ -236,7 +238,7 @@ public final class BatchDriver {
     }
 
     private Optional<BatchCompletion> beginCompletion(List<Item> items) {
-        current.set(OptionalInt.empty());
+        current = OptionalInt.empty();
         int newItems = items.size() - Collections.frequency(waiting.values(), Optional.empty());
         List<Attempt> claimed = waiting.values().stream()
                 .flatMap(Optional::stream)
@@ -261,11 +263,11 @@ public final class BatchDriver {
         try {
             for (int i = 0; i < decisions.size(); i++) {
                 Item item = sorted.get(i);
-                current.set(OptionalInt.of(item.index()));
+                current = OptionalInt.of(item.index());
                 waiting.put(item.call().digest(), admitUnlessDuplicate(item.call(), decisions.get(i)));
             }
         } catch (StoreUnavailableException | TransactionLostException ofAllItems) {
-            current.set(OptionalInt.empty());
+            current = OptionalInt.empty();
             throw ofAllItems;
         }
     }
@@ -340,7 +342,7 @@ public final class BatchDriver {
             throw failure;
         } finally {
             if (transactions.get().filter(Transaction::isRolledBack).isPresent()) {
-                timedOut.set(attempt.call());
+                timedOut = attempt.call();
             }
         }
         if (attempt.state().method().runs().isNotDone()) {

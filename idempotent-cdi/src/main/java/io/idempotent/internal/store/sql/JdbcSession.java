@@ -17,12 +17,14 @@ import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.Text;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.Warnings;
+import io.idempotent.internal.support.types.NotThreadSafe;
 import io.idempotent.internal.tx.JtaTransaction;
 
 /**
  * A {@link Session} on a connection of an {@link SqlDatabase}. In the library's own transactions, it makes the dialect
  * set the timeouts before the first statement that needs them. Closing the session restores those timeouts.
  */
+@NotThreadSafe
 final class JdbcSession implements Session, AutoCloseable {
 
     private final Connection connection;

@@ -20,6 +20,7 @@ import io.idempotent.internal.store.sql.Dialect.Fault;
 import io.idempotent.internal.store.sql.Row.FencingToken;
 import io.idempotent.internal.store.sql.Row.State;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
+import io.idempotent.internal.support.types.NotThreadSafe;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Reservation;
@@ -30,6 +31,7 @@ import io.idempotent.spi.Reservation;
  * a write affected the row, never because a read found the key free. If another call changes the row in between, the
  * steps start again.
  */
+@NotThreadSafe
 final class SqlAcquisition {
     private static final int ROUNDS = 5;
 
@@ -39,7 +41,7 @@ final class SqlAcquisition {
     private final ReservationWriter writer;
 
     /** Whether the key's row, as it was last read, belongs to an attempt whose lease has expired. */
-    private volatile boolean hasExpiredLease;
+    private boolean hasExpiredLease;
 
     /** The errors of inserts that a unique constraint rejected although no row for the key was found afterwards. */
     private final List<SQLException> unexplained = new ArrayList<>();

@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
  * Parses a class file to find out which methods each method calls and which objects it creates, which reflection cannot
  * show. The class is not loaded. Names follow chapters 4 and 6 of the Java Virtual Machine Specification.
  */
+@NotThreadSafe
 public final class ClassFile {
     private static final int BRIDGE = Modifier.VOLATILE;
     private static final int FIELD = 9;

@@ -28,6 +28,7 @@ public record ClassOutline(String name, String superclass, boolean isAnnotation,
      * decompressing a file is most of the cost. It reuses its buffers, and decodes only the constants that the outline
      * has. Names follow chapter 4 of the Java Virtual Machine Specification. Not thread-safe.
      */
+    @NotThreadSafe
     public static final class Reader {
         private static final int TEXT = 1;
         private static final int LONG = 5;

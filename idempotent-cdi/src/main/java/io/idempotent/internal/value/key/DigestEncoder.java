@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.idempotent.internal.support.types.NotThreadSafe;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Fingerprint;
@@ -23,6 +24,7 @@ import io.idempotent.spi.Fingerprint;
  * <p>An instance collects the bytes to be hashed. It writes values as frames, each of which begins with its length, so
  * that no content can be mistaken for a delimiter. Numbers have four bytes, in big-endian order.
  */
+@NotThreadSafe
 public final class DigestEncoder {
     private static final byte[] DIGEST_V1 = "idempotent/digest/1".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] FINGERPRINT_V1 = "idempotent/fingerprint/1".getBytes(StandardCharsets.US_ASCII);

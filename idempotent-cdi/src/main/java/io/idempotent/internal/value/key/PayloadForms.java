@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import javax.xml.datatype.XMLGregorianCalendar;
 
 import io.idempotent.internal.support.types.JdkClasses;
+import io.idempotent.internal.support.types.NotThreadSafe;
 import io.idempotent.internal.support.types.UnusableValueException;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * hashes a key part that is declared with {@code content(...)}. Stored records
  * depend on this encoding, which {@code docs/internals/digest.md} specifies.
  */
+@NotThreadSafe
 final class PayloadForms {
     private static final int MAX_DEPTH = 32;
 

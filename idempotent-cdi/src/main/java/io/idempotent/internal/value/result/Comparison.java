@@ -30,6 +30,7 @@ import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.support.types.JdkClasses;
 import io.idempotent.internal.support.types.JsonTree;
 import io.idempotent.internal.support.types.Kotlin;
+import io.idempotent.internal.support.types.NotThreadSafe;
 import io.idempotent.internal.support.types.PerClass;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,7 @@ import static io.idempotent.internal.value.result.ResultFields.value;
  * are compared by their content, since a caller may rely only on the declared type, and not on the implementation. One
  * thread uses one instance for one result.
  */
+@NotThreadSafe
 public final class Comparison {
     /**
      * The class {@code JsonValue}, if it is present. JSON-P is optional, since an application with its own codec does

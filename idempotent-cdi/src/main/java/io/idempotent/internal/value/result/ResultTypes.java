@@ -50,6 +50,7 @@ import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.support.types.JdkClasses;
 import io.idempotent.internal.support.types.JsonTree;
 import io.idempotent.internal.support.types.Kotlin;
+import io.idempotent.internal.support.types.NotThreadSafe;
 import io.idempotent.internal.support.types.UnusableValueException;
 import io.idempotent.spi.ResultCodec;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Real results may leave a field null, or never be of one variant of a sealed type. So a problem fails deployment only
  * if the emptiest possible result has one, too. Otherwise the log warns.
  */
+@NotThreadSafe
 public final class ResultTypes {
     private static final List<Class<?>> ASYNCHRONOUS =
             List.of(CompletionStage.class, Future.class, Flow.Publisher.class);

@@ -13,6 +13,7 @@ import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.SqlDatabase;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
+import io.idempotent.internal.support.types.NotThreadSafe;
 
 /**
  * Removes records whose retention has expired, in small batches that each commit separately. Rows that another
@@ -91,10 +92,11 @@ public final class Purge {
      * A pass that deletes the expired records, one record state after the other. It then deletes the expired lease rows
      * whose reservation is gone or not in progress.
      */
+    @NotThreadSafe
     private final class StateByState implements Pass {
         private final Deque<String> states = new ArrayDeque<>(STATES);
-        private volatile KeysetPage<Long> page = KeysetPage.start();
-        private volatile boolean isOver;
+        private KeysetPage<Long> page = KeysetPage.start();
+        private boolean isOver;
 
         @Override
         public boolean isOver() {

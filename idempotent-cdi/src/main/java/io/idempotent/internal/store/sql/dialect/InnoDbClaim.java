@@ -16,12 +16,14 @@ import io.idempotent.internal.store.sql.Row.State;
 import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
+import io.idempotent.internal.support.types.NotThreadSafe;
 import io.idempotent.spi.Acquisition;
 
 /**
  * Claims one key on MariaDB or MySQL without locking an index gap. Such a lock would last as long as the caller's
  * transaction, which can be long.
  */
+@NotThreadSafe
 class InnoDbClaim extends StandardClaim {
     private boolean hasTriedInsert;
 
