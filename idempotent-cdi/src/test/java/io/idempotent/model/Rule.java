@@ -15,7 +15,8 @@ import static io.idempotent.model.Operation.TOKEN;
 
 /**
  * The rules of the protocol, each with an operation and a guarantee that need it. {@link ProtocolModelTest} leaves each
- * rule out of the model, and {@link BrokenRulesTest} takes it out of the library, on a real database.
+ * rule out of the model, and {@link BrokenRulesTest} breaks it on a real database: by changing what the library
+ * does, or by choosing an option that lacks the rule.
  */
 enum Rule {
     TAKE_ONLY_A_FREE_KEY(ORDINARY, BOOKED_ONCE),

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-/** The suite, and what only a runtime with event loops does, which labels answers as it writes them. */
+/** Runs the server suite on Quarkus, and tests its event loop. */
 @Tag("slow")
 @Tag("smoke")
 class QuarkusIT extends ServerSuite {

@@ -48,7 +48,7 @@ class SqlRecordsTest extends AbstractSqlTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
     @BeforeEach
-    void nothingThere() {
+    void clearTables() {
         fixture.clear();
     }
 
@@ -66,7 +66,7 @@ class SqlRecordsTest extends AbstractSqlTest {
         return hold.digest();
     }
 
-    private InDoubtRecord turn() throws Exception {
+    private InDoubtRecord claimDueRecord() throws Exception {
         InDoubtRecord due = SqlAdmin.of(store).doubts().due("operation", 10).get(0);
         return SqlAdmin.of(store).doubts().claim(due, HOUR).orElseThrow();
     }
@@ -89,7 +89,7 @@ class SqlRecordsTest extends AbstractSqlTest {
     @Test
     void askAgain_isDueAtOnce() throws Exception {
         inDoubt();
-        SqlAdmin.of(store).doubts().settle(turn(), ReconciliationDecision.stillInDoubt(HOUR, "looked"));
+        SqlAdmin.of(store).doubts().settle(claimDueRecord(), ReconciliationDecision.stillInDoubt(HOUR, "looked"));
         assertThat(SqlAdmin.of(store).doubts().due("operation", 10)).isEmpty();
 
         assertThat(records().askAgain(records().inDoubt(1).get(0).id(), "anna", "the bank is back"))
@@ -103,7 +103,7 @@ class SqlRecordsTest extends AbstractSqlTest {
     void decisionOnAChangedRecord_isRejected() throws Exception {
         inDoubt();
         IdempotencyRecord seen = records().inDoubt(1).get(0);
-        SqlAdmin.of(store).doubts().settle(turn(), ReconciliationDecision.notDone("not there"));
+        SqlAdmin.of(store).doubts().settle(claimDueRecord(), ReconciliationDecision.notDone("not there"));
 
         assertThat(records().free(seen.id(), "anna", "why")).isFalse();
         assertThat(records().askAgain(seen.id(), "anna", "why")).isFalse();
@@ -114,11 +114,11 @@ class SqlRecordsTest extends AbstractSqlTest {
     void decision_holdsWhileTheReconcilerIsAsked() throws Exception {
         inDoubt();
         IdempotencyRecord seen = records().inDoubt(1).get(0);
-        InDoubtRecord turn = turn();
+        InDoubtRecord claimed = claimDueRecord();
 
         assertThat(records().free(seen.id(), "anna", "why")).isTrue();
 
-        assertThat(SqlAdmin.of(store).doubts().settle(turn, ReconciliationDecision.done(Optional.empty(), "late")))
+        assertThat(SqlAdmin.of(store).doubts().settle(claimed, ReconciliationDecision.done(Optional.empty(), "late")))
                 .isFalse();
     }
 
@@ -146,14 +146,16 @@ class SqlRecordsTest extends AbstractSqlTest {
         Hold elsewhere = hold(store.acquire(reconciled(anyDigest())));
         String text = fixture.textOf(AdminStatement.RELEASE_BY_OPERATOR);
 
-        assertThat(frees(text, done, 1)).isZero();
-        assertThat(frees(text, next, 1)).isZero();
-        assertThat(frees(text, elsewhere, 1)).isZero();
-        assertThat(frees(text.replace("AND " + SqlStatement.UNFINISHED, ""), done, 1))
+        assertThat(countReleasedRows(text, done, 1)).isZero();
+        assertThat(countReleasedRows(text, next, 1)).isZero();
+        assertThat(countReleasedRows(text, elsewhere, 1)).isZero();
+        assertThat(countReleasedRows(text.replace("AND " + SqlStatement.UNFINISHED, ""), done, 1))
                 .isOne();
-        assertThat(frees(text.replace("AND attempt = :attempt", "AND (attempt = :attempt OR TRUE)"), next, 1))
+        assertThat(countReleasedRows(
+                        text.replace("AND attempt = :attempt", "AND (attempt = :attempt OR TRUE)"), next, 1))
                 .isOne();
-        assertThat(frees(text.replace("AND recovery = 'A'", ""), elsewhere, 1)).isOne();
+        assertThat(countReleasedRows(text.replace("AND recovery = 'A'", ""), elsewhere, 1))
+                .isOne();
     }
 
     private Hold next(Digest digest) {
@@ -161,7 +163,7 @@ class SqlRecordsTest extends AbstractSqlTest {
         return hold(store.acquire(reservation(digest)));
     }
 
-    private int frees(String text, Hold hold, int attempt) throws Exception {
+    private int countReleasedRows(String text, Hold hold, int attempt) throws Exception {
         return fixture.wording(AdminStatement.RELEASE_BY_OPERATOR, text)
                 .inNewTransaction(session -> session.update(
                         AdminStatement.RELEASE_BY_OPERATOR,
@@ -181,7 +183,7 @@ class SqlRecordsTest extends AbstractSqlTest {
             public <T> T call(Callable<T> work) throws Exception {
                 T read = server().newTransaction().call(work);
                 if (!isAsked.getAndSet(true)) {
-                    turn();
+                    claimDueRecord();
                 }
                 return read;
             }
