@@ -22,11 +22,13 @@ import io.idempotent.internal.protocol.store.KeyHint;
 import io.idempotent.internal.protocol.store.TransactionGuard.Written;
 import io.idempotent.internal.store.sql.Claim;
 import io.idempotent.internal.store.sql.ClaimedRow;
+import io.idempotent.internal.store.sql.Dialect.Fault;
 import io.idempotent.internal.store.sql.Insertion;
 import io.idempotent.internal.store.sql.RowClaims;
 import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.SqlOptions;
 import io.idempotent.internal.store.sql.Undo;
+import io.idempotent.internal.store.sql.admin.AdminStatement;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.Sql.Locks;
@@ -92,6 +94,26 @@ abstract class InnoDbDialect extends StandardDialect {
      */
     static final String TABLE = "{reservation} FORCE INDEX (PRIMARY)";
 
+    private static final String LEASES = "{lease} FORCE INDEX (PRIMARY)";
+
+    /**
+     * The statements of the purge and of renewals, which must not scan a table either. They would lock the rows of other
+     * calls, and wait for them. The queries ask for the owner, because MySQL scans an index that has all their columns.
+     */
+    private static final Map<Sql, String> BY_IDS = Map.of(
+            SqlStatement.UNLOCKED,
+            "SELECT id, owner FROM " + TABLE + " WHERE id IN (:ids) FOR UPDATE SKIP LOCKED",
+            AdminStatement.PURGE,
+            "DELETE {reservation} FROM " + TABLE + " WHERE {absent} AND expires_at <= {now} AND id IN (:ids)",
+            SqlStatement.LOCK_LEASES,
+            "SELECT reservation_id, owner FROM " + LEASES + " WHERE reservation_id IN (:ids) FOR UPDATE SKIP LOCKED",
+            AdminStatement.PURGE_LEASES,
+            "DELETE {lease} FROM " + LEASES + " WHERE lease_until < {now} AND reservation_id IN (:ids)",
+            StandardRenewal.EXTEND_LEASES,
+            "UPDATE " + LEASES + " SET lease_until = {now} + :lease WHERE reservation_id IN (:ids)",
+            StandardRenewal.DROP_LEASES,
+            "DELETE {lease} FROM " + LEASES + " WHERE reservation_id IN (:ids)");
+
     static final String OWN_ROWS = " WHERE id IN (:ids) AND owner IN (:owners)";
 
     private static final Sql RESULT =
@@ -153,6 +175,11 @@ abstract class InnoDbDialect extends StandardDialect {
                 RESERVED_TIMES,
                 "first_attempt",
                 ONE_UNLESS_EXPIRED);
+    }
+
+    @Override
+    public String template(Sql statement) {
+        return BY_IDS.getOrDefault(statement, statement.template());
     }
 
     /** At InnoDB's default of 50, MySQL splits and merges the same pages again and again, and logs each merge. */

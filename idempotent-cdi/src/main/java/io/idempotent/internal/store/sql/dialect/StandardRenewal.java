@@ -29,10 +29,10 @@ final class StandardRenewal {
      * Extends leases without checking which attempts own their rows, so it is safe only for rows that this transaction
      * has locked.
      */
-    private static final Sql EXTEND_LEASES = Sql.of(Locks.SEVERAL, """
+    static final Sql EXTEND_LEASES = Sql.of(Locks.SEVERAL, """
             UPDATE {lease} SET lease_until = {now} + :lease WHERE reservation_id IN (:ids)""");
 
-    private static final Sql DROP_LEASES = Sql.of(Locks.SEVERAL, """
+    static final Sql DROP_LEASES = Sql.of(Locks.SEVERAL, """
             DELETE FROM {lease} WHERE reservation_id IN (:ids)""");
 
     private static final Sql INSERT_LEASES = Sql.of(Locks.SEVERAL, """

@@ -3,13 +3,16 @@
 package io.idempotent.internal.store.sql.admin;
 
 import java.sql.SQLException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.idempotent.internal.store.sql.AbstractSqlTest;
 import io.idempotent.internal.store.sql.Row.FencingToken;
+import io.idempotent.internal.store.sql.SqlStore;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
@@ -20,6 +23,8 @@ import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.OnDatabases;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -205,6 +210,68 @@ class PurgeTest extends AbstractSqlTest {
         ContainerTransactions open = new AskingWithin(() -> acquired(anyDigest()));
 
         assertThat(purge(open).run()).isOne();
+    }
+
+    /** InnoDB would rather scan a small table than look most of its rows up, and would then lock them all. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 30})
+    void purgeOfMostRows_neitherWaitsForOtherRows_norLocksThem(int count) throws Exception {
+        for (int i = 0; i < count; i++) {
+            Hold done = acquired(anyDigest());
+            renewed(done);
+            store.completeApart(done, keep("done"));
+            expired(done);
+        }
+        server().execute("UPDATE idempotency_lease SET lease_until = 0");
+
+        int purged =
+                besideOtherCalls(open -> purge(open).inBatchesOf(Purge.BATCH).run());
+
+        assertThat(purged).isEqualTo(2 * count);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 30})
+    void renewalOfMostLeases_neitherWaitsForOtherRows_norLocksThem(int count) throws Exception {
+        List<Renewal> renewals = new ArrayList<>();
+        while (renewals.size() < count) {
+            renewals.add(renewal(acquired(anyDigest())));
+        }
+        store.renew(renewals);
+
+        List<Renewal.Answer> replies = besideOtherCalls(open -> new SqlStore(fixture.database(open)).renew(renewals));
+
+        assertThat(replies).hasSize(count).containsOnly(Renewal.Answer.CONFIRMED);
+    }
+
+    private interface BackgroundWork<T> {
+        T runIn(ContainerTransactions transactions) throws Exception;
+    }
+
+    /** Runs work while one call has locked its rows. Before each commit of the work, that call locks further rows. */
+    private <T> T besideOtherCalls(BackgroundWork<T> work) throws Exception {
+        Hold locked = acquired(anyDigest());
+        renewed(locked);
+        Queue<Hold> free = new ArrayDeque<>();
+        while (free.size() < 10) {
+            free.add(acquired(anyDigest()));
+        }
+        free.forEach(this::renewed);
+        other.runs(() -> {
+            server().userTransaction().begin();
+            lockRows(locked);
+        });
+        try {
+            return work.runIn(new AskingWithin(() -> lockRows(free.remove())));
+        } finally {
+            other.runs(() -> server().userTransaction().rollback());
+        }
+    }
+
+    private void lockRows(Hold call) {
+        long id = FencingToken.of(call).row();
+        server().execute("UPDATE idempotency_reservation SET asked = asked + 1 WHERE id = ?", id);
+        server().execute("UPDATE idempotency_lease SET lease_until = lease_until + 1 WHERE reservation_id = ?", id);
     }
 
     /** Runs an action on the other thread before each commit. */
