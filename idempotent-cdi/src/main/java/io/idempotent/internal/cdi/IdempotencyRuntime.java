@@ -217,7 +217,8 @@ public class IdempotencyRuntime {
         return new EntryPoints(
                 () -> InterceptorOrder.problems(server.container()),
                 () -> bridge.flatMap(HttpBridge::joinedCalls),
-                () -> request.flatMap(RequestState::user));
+                () -> request.flatMap(RequestState::user),
+                method -> OuterInterceptors.mayRetryTransaction(method, server.container()));
     }
 
     private DeployedApplication application() {

@@ -96,6 +96,16 @@ class FaultTolerancePlaceTest {
     }
 
     @Test
+    void betweenTheAttemptAndTheTransaction_aLockIsHeldForAllTries() throws Exception {
+        at(180, application -> {
+            assertThat(application.bean(Retried.class).retriedUnderALock(ORDER)).isEqualTo("done");
+
+            assertThat(application.bean(EventRecorder.class).outcomes()).containsExactly(Outcome.EXECUTED);
+            assertThat(rows(application)).isOne();
+        });
+    }
+
+    @Test
     void aroundTheAttempt_eachTryIsAnAttempt() throws Exception {
         at(50, application -> {
             Retried desk = application.bean(Retried.class);

@@ -14,6 +14,7 @@ import jakarta.transaction.Transactional;
 
 import io.idempotent.Idempotent;
 import io.idempotent.Recovery;
+import io.idempotent.WhenSucceeded;
 import io.idempotent.calls.CheckedBusinessException;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Steps;
@@ -51,6 +52,18 @@ public class Retried {
     public String retriedAfterWriting(String order, int failures) throws Exception {
         ledger.add(order);
         if (tries.incrementAndGet() <= failures) {
+            throw new IllegalStateException("not yet");
+        }
+        return "done";
+    }
+
+    /** A lock whose first try fails. */
+    @Transactional
+    @Retry(maxRetries = 1, delay = 0, jitter = 0)
+    @Idempotent(name = "retried-lock", key = "#{order}", whenSucceeded = WhenSucceeded.RUN_AGAIN)
+    public String retriedUnderALock(String order) throws Exception {
+        ledger.add(order);
+        if (tries.incrementAndGet() == 1) {
             throw new IllegalStateException("not yet");
         }
         return "done";

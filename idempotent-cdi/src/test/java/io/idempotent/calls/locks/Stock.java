@@ -12,9 +12,11 @@ import javax.sql.DataSource;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 
+import io.idempotent.AfterCommitTasks;
 import io.idempotent.IdempotencyContext;
 import io.idempotent.Idempotent;
 import io.idempotent.Recovery;
@@ -37,6 +39,9 @@ public class Stock {
 
     @Inject
     TransactionSynchronizationRegistry registry;
+
+    @Inject
+    AfterCommitTasks afterCommit;
 
     @Transactional(rollbackOn = Exception.class)
     @Idempotent(
@@ -154,6 +159,40 @@ public class Stock {
 
     public void markForRollback() {
         registry.setRollbackOnly();
+    }
+
+    void runAfterCommit(Runnable task) {
+        afterCommit.run(task);
+    }
+
+    /** Registers the task as the servers register an observer with {@code during = AFTER_COMPLETION}. */
+    void observeCompletion(Runnable task) throws Exception {
+        com.arjuna.ats.jta.TransactionManager.transactionManager()
+                .getTransaction()
+                .registerSynchronization(new Synchronization() {
+                    @Override
+                    public void beforeCompletion() {
+                        // The observer runs only after the transaction.
+                    }
+
+                    @Override
+                    public void afterCompletion(int status) {
+                        task.run();
+                    }
+                });
+    }
+
+    /** Runs work while the transaction's connection leads to another database, as that of another tenant does. */
+    <T> T inOtherDatabase(Callable<T> work) throws Exception {
+        try (Connection connection = source.getConnection()) {
+            String own = connection.getCatalog();
+            connection.setCatalog("information_schema");
+            try {
+                return work.call();
+            } finally {
+                connection.setCatalog(own);
+            }
+        }
     }
 
     /** Begins the caller's transaction, as the container does for an EJB. */

@@ -173,7 +173,7 @@ final class LibraryStarter {
     private Operations prepareOperations(Stores stores, List<BeanMethod> inUse, Optional<Telemetry> telemetry) {
         Supplier<Bytes> trace =
                 telemetry.<Supplier<Bytes>>map(found -> found::trace).orElse(Bytes::empty);
-        Operations operations = new Operations(settings, stores, application, trace, entryPoints.requestUser());
+        Operations operations = new Operations(settings, stores, application, trace, entryPoints);
         problems.addAll(operations.prepare(inUse));
         StartupErrors.failDeployment(problems);
         TenantResolverCheck.ofTokens(server, operations.byName().values()).ifPresent(findings::warn);

@@ -4,13 +4,13 @@ package io.idempotent.internal.cdi.runtime;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
-import java.security.Principal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -78,6 +78,7 @@ public final class Operations {
     private final DeploymentContext context;
     private final ProductionCheck production;
     private final Supplier<Bytes> trace;
+    private final Predicate<BeanMethod> mayRetryTransaction;
     private final boolean readsNoFences;
     private final boolean knowsAllClasses;
     private final MovedOperations moves;
@@ -96,7 +97,8 @@ public final class Operations {
             Stores stores,
             DeployedApplication application,
             Supplier<Bytes> trace,
-            Supplier<Optional<Principal>> requestUser) {
+            EntryPoints entryPoints) {
+        this.mayRetryTransaction = entryPoints.mayRetryTransaction();
         CdiLookup server = application.server();
         this.trace = trace;
         this.settings = settings;
@@ -108,7 +110,7 @@ public final class Operations {
         this.knowsAllClasses = server.bean(IdempotentClasses.class).isPresent();
         // A constructor reference would load JSON-B even if the application has its own codec, so this is a lambda.
         this.codec = server.bean(ResultCodec.class).orElseGet(() -> new JsonbResultCodec());
-        this.callFactory = new CallFactory(server, settings, stores, requestUser);
+        this.callFactory = new CallFactory(server, settings, stores, entryPoints.requestUser());
         this.responses = application.responses();
         this.context = new DeploymentContext(
                 settings,
@@ -248,13 +250,14 @@ public final class Operations {
 
     private Operation createMethodOperation(BeanMethod method, Definition definition) {
         routes.add(method, definition, context.findings());
+        TransactionRules rules = method.transactionRules(settings.rollback());
         Operation operation = createOperation(
                 definition,
                 createOutcomeFormat(method, definition),
                 method.transaction(),
                 MethodCheck.keys(method, definition),
                 method.isAsync(),
-                method.transactionRules(settings.rollback()),
+                definition.isLock() && mayRetryTransaction.test(method) ? rules.withRetries() : rules,
                 getOrCreateWarnings(method, definition.name()));
         // An @Idempotent on a resource class does not apply to its helper methods. Such a method may have the same
         // operation name as a resource method, so it is not registered under that name.

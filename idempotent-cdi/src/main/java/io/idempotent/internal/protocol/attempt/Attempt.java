@@ -57,6 +57,7 @@ public final class Attempt {
     private final AwaitedResponse awaitedResponse;
 
     private final AtomicReference<@Nullable CommitCheck> commitCheck = new AtomicReference<>();
+    private final AtomicReference<@Nullable LockRelease> lockRelease = new AtomicReference<>();
 
     /** The current state, which is replaced only while this object's lock is held. */
     private volatile AttemptState state = AttemptState.RESERVED;
@@ -115,6 +116,19 @@ public final class Attempt {
 
     Optional<CommitCheck> commitCheck() {
         return Optional.ofNullable(commitCheck.get());
+    }
+
+    void releaseLockBy(LockRelease release) {
+        lockRelease.set(release);
+    }
+
+    Optional<LockRelease> lockRelease() {
+        return Optional.ofNullable(lockRelease.get());
+    }
+
+    /** Returns whether this attempt's lock has ended with its transaction, although the call may still be busy. */
+    public boolean hasReleasedLock() {
+        return lockRelease.get() != null;
     }
 
     AwaitedResponse awaitedResponse() {

@@ -55,6 +55,10 @@ public final class CommitPoint {
             // run committed in spite of that exception, so the method must not run again.
             throw IdempotencyException.of(Refusal.FAILED, attempt.operationName());
         }
+        if (attempt.hasReleasedLock()) {
+            // An interceptor that the container does not report is retrying a transaction whose lock has ended.
+            throw IdempotencyException.of(Refusal.LEASE_LOST, attempt.operationName());
+        }
         if (!state.isInProgress()) {
             throw MethodRuns.tooLate(attempt);
         }

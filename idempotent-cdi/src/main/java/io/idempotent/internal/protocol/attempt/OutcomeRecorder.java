@@ -26,6 +26,7 @@ import io.idempotent.internal.protocol.state.StoreState;
 import io.idempotent.internal.protocol.state.Transaction;
 import io.idempotent.internal.protocol.state.Transaction.End;
 import io.idempotent.internal.protocol.state.TransactionState.Scope;
+import io.idempotent.internal.protocol.store.TransactionGuard;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.value.outcome.OutcomeWithResponse;
 import io.idempotent.spi.Bytes;
@@ -142,9 +143,13 @@ public final class OutcomeRecorder {
                         .filter(check -> check.holdsBack(attempt))
                         .isPresent()) {
             attempt.report(state -> state.transactionEnded(transaction, end));
+            releaseIfLock(attempt);
             return;
         }
         CompletionDecision decision = attempt.decide(state -> state.transactionEnded(transaction, end));
+        if (decision.action() == Action.WAIT) {
+            releaseIfLock(attempt);
+        }
         Runnable rest = () -> {
             try {
                 if (carryOut(attempt, decision).caller() == CompletionDecision.CallerResult.LEASE_LOST
@@ -169,6 +174,38 @@ public final class OutcomeRecorder {
             ends.execute(List.of(attempt.call().digest()), rest);
         } catch (RejectedExecutionException stopping) {
             attempt.warnings().each(Message.OUTCOME_NOT_RECORDED, UNRECORDED, stopping);
+        }
+    }
+
+    /**
+     * Releases a lock whose transaction has ended before its call. A transaction that another thread ends has timed out,
+     * and an interceptor inside it may still run the method again.
+     */
+    private void releaseIfLock(Attempt attempt) {
+        Action action = LockRelease.chooseAction(attempt).orElse(null);
+        if (action == null || !running.isOfThisThread(attempt)) {
+            return;
+        }
+        boolean needsDatabase = action == Action.RELEASE && attempt.steps().needsTransactions();
+        if (needsDatabase && TransactionGuard.routesByThread(attempt.store())) {
+            // A background thread could reach another tenant's database.
+            return;
+        }
+        LockRelease release = new LockRelease(action, () -> {
+            Transition reply = send(attempt, action);
+            running.passKeyOn(attempt);
+            return reply;
+        });
+        attempt.releaseLockBy(release);
+        renewals.remove(attempt);
+        if (!needsDatabase) {
+            release.run();
+            return;
+        }
+        try {
+            ends.execute(List.of(attempt.call().digest()), release::run);
+        } catch (RejectedExecutionException stopping) {
+            // The call's own thread sends the release when the call has ended.
         }
     }
 
@@ -206,7 +243,10 @@ public final class OutcomeRecorder {
                 case SERIALIZE -> decision = serialize(attempt);
                 default -> {
                     renewals.remove(attempt);
-                    Transition sent = runUninterrupted(() -> send(attempt, action));
+                    Transition sent = attempt.lockRelease()
+                            .filter(release -> release.covers(action))
+                            .map(LockRelease::awaitReply)
+                            .orElseGet(() -> runUninterrupted(() -> send(attempt, action)));
                     unreleased.replied(
                             attempt,
                             action,

@@ -25,7 +25,7 @@ public final class RunningCalls {
     private final RunningJobs jobs = new RunningJobs();
     private final Consumer<Attempt> onEnd;
 
-    /** Creates an instance that passes each attempt to {@code onEnd} when it has ended or was abandoned. */
+    /** Creates an instance that passes each attempt to {@code onEnd} when it no longer holds its key. */
     public RunningCalls(Consumer<Attempt> onEnd) {
         this.onEnd = onEnd;
     }
@@ -39,6 +39,16 @@ public final class RunningCalls {
         attempts.remove(attempt);
         jobs.remove(attempt);
         onEnd.accept(attempt);
+    }
+
+    /** Lets the next caller ask for the key of an attempt that has released its lock, but has not ended yet. */
+    void passKeyOn(Attempt attempt) {
+        onEnd.accept(attempt);
+    }
+
+    /** Returns whether the attempt has begun on the calling thread, and has not ended. */
+    boolean isOfThisThread(Attempt attempt) {
+        return Thread.currentThread().equals(threads.get(attempt));
     }
 
     /** Removes the attempts that have lost their key or exceeded {@code maximumHold}, since they may never end. */
@@ -59,7 +69,7 @@ public final class RunningCalls {
     }
 
     private boolean runsInTransactionOfThisThread(Attempt attempt) {
-        return Thread.currentThread().equals(threads.get(attempt))
+        return isOfThisThread(attempt)
                 && !attempt.call().operation().isAsync()
                 && attempt.state().transaction() instanceof TransactionState.Active;
     }

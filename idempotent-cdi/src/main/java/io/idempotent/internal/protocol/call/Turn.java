@@ -56,9 +56,10 @@ final class Turn {
         return resume(() -> place.mayAsk() ? askAgain.get() : UnknownEnd.IN_PROGRESS);
     }
 
-    /** Returns the reply with which a call stops waiting, given its last one. */
+    /** Returns the reply with which a call stops waiting, given its last one. An interrupted call must not run. */
     Acquisition giveUp(Acquisition last) {
-        return last instanceof Acquisition.InProgress && !hasAsked() ? ask() : last;
+        boolean isFirstTryDue = !hasAsked() && !Thread.currentThread().isInterrupted();
+        return last instanceof Acquisition.InProgress && isFirstTryDue ? ask() : last;
     }
 
     private Acquisition ask() {

@@ -21,13 +21,16 @@ import io.idempotent.internal.support.settings.Settings.Rollback;
  * @param rollback the settings that decide whether an exception in neither list rolls back. They do not apply to a
  *     transaction that belongs to the caller
  * @param applicationExceptions the exceptions that the module of an EJB declares
+ * @param mayBeRetried whether an interceptor may run a lock's method in another transaction after a rollback, within the
+ *     same attempt
  */
 public record TransactionRules(
         Start start,
         List<Class<?>> rollbackOn,
         List<Class<?>> dontRollbackOn,
         Rollback rollback,
-        ApplicationExceptions applicationExceptions) {
+        ApplicationExceptions applicationExceptions,
+        boolean mayBeRetried) {
     /**
      * The exceptions, including their subclasses, that indicate an infrastructure failure. They are listed by name,
      * since most of them need not be on the class path. {@code Set.of} would fail on the duplicates that arise if a
@@ -55,6 +58,21 @@ public record TransactionRules(
             "org.apache.rocketmq.client.exception.MQClientException",
             "org.apache.rocketmq.remoting.exception.RemotingException",
             "org.eclipse.paho.client.mqttv3.MqttException"));
+
+    /** Creates the rules of a method whose attempt has only one transaction. */
+    public TransactionRules(
+            Start start,
+            List<Class<?>> rollbackOn,
+            List<Class<?>> dontRollbackOn,
+            Rollback rollback,
+            ApplicationExceptions applicationExceptions) {
+        this(start, rollbackOn, dontRollbackOn, rollback, applicationExceptions, false);
+    }
+
+    /** Returns a copy for a method whose transaction an interceptor may begin again. */
+    public TransactionRules withRetries() {
+        return new TransactionRules(start, rollbackOn, dontRollbackOn, rollback, applicationExceptions, true);
+    }
 
     /** When the container begins a method's transaction. */
     public enum Start {

@@ -196,4 +196,9 @@ public interface TransactionGuard {
     static Optional<TransactionGuard> of(IdempotencyStore store) {
         return DatabaseStore.ifOpen(store).map(DatabaseStore::guard);
     }
+
+    /** Returns whether the store's datasource leads different threads to different databases. */
+    static boolean routesByThread(IdempotencyStore store) {
+        return of(store).filter(guard -> !guard.hasFixedRoute()).isPresent();
+    }
 }

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.protocol.attempt;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+import io.idempotent.internal.protocol.operation.Operation;
+import io.idempotent.internal.protocol.state.AttemptState;
+import io.idempotent.internal.protocol.state.CompletionDecision.Action;
+import io.idempotent.internal.protocol.state.CompletionPolicy;
+import io.idempotent.internal.protocol.state.Transaction.End;
+import io.idempotent.spi.Transition;
+
+/**
+ * Releases the lock of a synchronous method as soon as its transaction has ended. Tasks and observers that run after the
+ * transaction can keep the call busy for long, and {@link CompletionPolicy} takes no action before the call has ended.
+ * When the policy then decides on the same action, it gets the reply of this release. Thread-safe.
+ */
+final class LockRelease {
+    private final Action action;
+    private final Supplier<Transition> step;
+    private final AtomicBoolean hasBegun = new AtomicBoolean();
+    private final CompletableFuture<Transition> reply = new CompletableFuture<>();
+
+    LockRelease(Action action, Supplier<Transition> step) {
+        this.action = action;
+        this.step = step;
+    }
+
+    /** Returns the action that releases the lock of an attempt whose transaction has just ended, or empty if it must stay. */
+    static Optional<Action> chooseAction(Attempt attempt) {
+        AttemptState state = attempt.state();
+        Operation operation = attempt.call().operation();
+        boolean hasMethodEnded =
+                state.method().hasStarted() && state.method().runs().active() == 0;
+        if (!operation.definition().isLock() || operation.isAsync() || !hasMethodEnded) {
+            return Optional.empty();
+        }
+        boolean isClaimed = state.key() == AttemptState.Ownership.CLAIMED;
+        if (state.transaction().endedAs(End.COMMITTED) && attempt.completion().isPresent()) {
+            return Optional.of(isClaimed ? Action.CONFIRM_CLAIM : Action.CONFIRM);
+        }
+        if (!state.transaction().endedAs(End.ROLLED_BACK)) {
+            return Optional.empty();
+        }
+        if (isClaimed) {
+            return Optional.of(Action.DISCARD_CLAIM);
+        }
+        boolean staysLocked = operation.reconciles() || operation.rules().mayBeRetried();
+        return staysLocked ? Optional.empty() : Optional.of(Action.RELEASE);
+    }
+
+    /** Returns whether this release has the effect of the policy's action. The completion of a lock only releases it. */
+    boolean covers(Action decided) {
+        return decided == action || (decided == Action.COMPLETE && action == Action.RELEASE);
+    }
+
+    /** Sends the release to the store, unless another thread has begun to do so. */
+    void run() {
+        if (hasBegun.compareAndSet(false, true)) {
+            try {
+                reply.complete(OutcomeRecorder.runUninterrupted(step));
+            } catch (RuntimeException | Error failure) {
+                reply.completeExceptionally(failure);
+            }
+        }
+    }
+
+    /** Returns the store's reply. The calling thread sends the release itself if no background thread has got to it. */
+    Transition awaitReply() {
+        run();
+        try {
+            return reply.join();
+        } catch (CompletionException failed) {
+            if (failed.getCause() instanceof Error fatal) {
+                throw fatal;
+            }
+            throw failed.getCause() instanceof RuntimeException own ? own : failed;
+        }
+    }
+}

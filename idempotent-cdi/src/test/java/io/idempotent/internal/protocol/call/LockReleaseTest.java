@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.protocol.call;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.idempotent.IdempotencyException;
+import io.idempotent.OperationInProgressException;
+import io.idempotent.WhenSucceeded;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+/** When the lock of a method with its own transaction ends. The clock, the store and the transactions are staged. */
+class LockReleaseTest {
+    private final StagedApplication application =
+            new StagedApplication().whenSucceeded(WhenSucceeded.RUN_AGAIN).waiting(Duration.ofSeconds(10));
+    private final List<Duration> waitsOfNextCaller = new ArrayList<>();
+
+    private void callNext() {
+        long begin = application.ticker.getAsLong();
+        try {
+            application.onOtherThread(() -> application.plain(application.call(1), () -> "next"));
+        } catch (Exception rejected) {
+            assertThat(rejected).isInstanceOf(OperationInProgressException.class);
+        }
+        waitsOfNextCaller.add(Duration.ofNanos(application.ticker.getAsLong() - begin));
+    }
+
+    private Object failAfter(Runnable step) {
+        step.run();
+        throw new IllegalStateException("The call fails as planned");
+    }
+
+    private void callNextWhenTheTransactionHasEnded() {
+        application.transactions.staged().onEnd(end -> callNext());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void nextCaller_doesNotWaitForWorkAfterTheCommit(boolean isInDatabase) throws Exception {
+        if (isInDatabase) {
+            application.store.transactional();
+        }
+
+        Object result = application.transactional(application.call(1), () -> {
+            callNextWhenTheTransactionHasEnded();
+            return "first";
+        });
+
+        assertThat(result).isEqualTo("first");
+        assertThat(waitsOfNextCaller).containsExactly(Duration.ZERO);
+        assertThat(application.store.completions).as("one for each call").hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void nextCaller_doesNotWaitForWorkAfterTheRollback(boolean isInDatabase) {
+        if (isInDatabase) {
+            application.store.transactional();
+        }
+        application.backgroundExecutor = Runnable::run;
+
+        assertThatThrownBy(() -> application.transactional(
+                        application.call(1), () -> failAfter(this::callNextWhenTheTransactionHasEnded)))
+                .hasMessage("The call fails as planned");
+
+        assertThat(waitsOfNextCaller).containsExactly(Duration.ZERO);
+        assertThat(application.store.releases).hasSize(1);
+    }
+
+    @Test
+    void busyBackgroundThreads_leaveTheReleaseToTheCall() {
+        application.store.transactional();
+
+        assertThatThrownBy(() -> application.transactional(application.call(1), () -> failAfter(() -> {})))
+                .hasMessage("The call fails as planned");
+
+        assertThat(application.store.releases).hasSize(1);
+        application.runBackground();
+        assertThat(application.store.releases).hasSize(1);
+    }
+
+    @Test
+    void transactionThatEndsWhileTheMethodRuns_doesNotEndTheLock() {
+        assertThatThrownBy(() -> application.transactional(application.call(1), () -> {
+                    application.transactions.staged().rollback();
+                    return failAfter(this::callNext);
+                }))
+                .hasMessage("The call fails as planned");
+
+        assertThat(waitsOfNextCaller).containsExactly(Duration.ofSeconds(10));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void methodThatIsRunAgainAfterItsRollback_neverRunsWithoutTheLock(boolean isInterceptorKnown) {
+        application.rules = isInterceptorKnown ? application.rules.withRetries() : application.rules;
+
+        Throwable failure = catchThrowable(
+                () -> application.transactionalThenPlain(application.call(1), () -> failAfter(this::callNext)));
+
+        assertThat(waitsOfNextCaller).hasSize(isInterceptorKnown ? 2 : 1).containsOnly(Duration.ofSeconds(10));
+        assertThat(failure).isInstanceOf(isInterceptorKnown ? IllegalStateException.class : IdempotencyException.class);
+    }
+
+    @Test
+    void waiterThatIsInterruptedBeforeItsTurn_doesNotAskTheStore() throws Exception {
+        application.plain(
+                application.call(1),
+                () -> application
+                        .onOtherThread(() -> {
+                            Thread.currentThread().interrupt();
+                            assertThatThrownBy(() -> application.plain(application.call(1), () -> "ran"))
+                                    .isInstanceOf(OperationInProgressException.class);
+                            assertThat(Thread.interrupted()).isTrue();
+                            return "rejected";
+                        })
+                        .toString());
+
+        assertThat(application.store.reservations).as("the holder's").hasSize(1);
+    }
+}
