@@ -32,17 +32,25 @@ final class Caller<T> {
 
     /** Returns once this call runs in the library's class of the given simple name, or has ended. */
     Caller<T> untilItIsIn(String type) {
-        Eventually.holds(TIMEOUT, () -> result.isDone() || isIn(type));
+        Eventually.holds(TIMEOUT, () -> result.isDone() || contains(thread.getStackTrace(), type));
         return this;
+    }
+
+    void interrupt() {
+        thread.interrupt();
     }
 
     boolean hasEnded() {
         return result.isDone();
     }
 
-    private boolean isIn(String type) {
-        return Stream.of(thread.getStackTrace())
-                .anyMatch(frame -> frame.getClassName().endsWith("." + type));
+    /** Returns whether any thread runs in the library's class of the given simple name. */
+    static boolean isAnyThreadIn(String type) {
+        return Thread.getAllStackTraces().values().stream().anyMatch(stack -> contains(stack, type));
+    }
+
+    private static boolean contains(StackTraceElement[] stack, String type) {
+        return Stream.of(stack).anyMatch(frame -> frame.getClassName().endsWith("." + type));
     }
 
     /** Returns the call's result, or throws its exception. */

@@ -117,6 +117,19 @@ final class Cluster implements AutoCloseable {
         return article;
     }
 
+    /** Takes connections of the first node, and returns what gives them back. */
+    Runnable occupyConnections(int count) throws Exception {
+        Stock stock = stock(0);
+        String article = newArticle();
+        List<Pause> pauses = new ArrayList<>();
+        while (pauses.size() < count) {
+            Pause pause = new Pause();
+            pause.holds(() -> stock.inTransaction(() -> stock.readTotal(article) + pause.before(() -> 0)));
+            pauses.add(pause);
+        }
+        return () -> pauses.forEach(Pause::release);
+    }
+
     /** Changes the records of an article's keys. It does nothing if Redis has them alone. */
     void updateRecords(String article, String assignments) {
         changeRecords(article, "UPDATE idempotency_reservation SET " + assignments);

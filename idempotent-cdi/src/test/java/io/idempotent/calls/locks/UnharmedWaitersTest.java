@@ -240,7 +240,7 @@ class UnharmedWaitersTest {
                     Eventually.pause(LONG_WORK.multipliedBy(2));
                     throw new IllegalStateException("The call fails as planned");
                 }))));
-        Runnable freePool = fillPool();
+        Runnable freePool = cluster.occupyConnections(Cluster.CONNECTIONS);
         List<Caller<Integer>> waiters = new ArrayList<>();
         while (waiters.size() < 3) {
             waiters.add(new Caller<>(() -> stock.inTransaction(
@@ -256,17 +256,6 @@ class UnharmedWaitersTest {
             assertThat(waiter.get()).isPositive();
         }
         assertThat(stock.readTotal(article)).isEqualTo(isLock ? 3 : 1);
-    }
-
-    /** Takes all connections of the first node, and returns what gives them back. */
-    private Runnable fillPool() throws Exception {
-        List<Pause> pauses = new ArrayList<>();
-        while (pauses.size() < Cluster.CONNECTIONS) {
-            Pause pause = new Pause();
-            pause.holds(() -> stock.inTransaction(() -> stock.readTotal(article) + pause.before(() -> 0)));
-            pauses.add(pause);
-        }
-        return () -> pauses.forEach(Pause::release);
     }
 
     private int callInThisTransaction(Stock node, boolean isLock, Callable<Integer> work) throws Exception {

@@ -13,7 +13,6 @@ import java.util.stream.IntStream;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.TransactionLostException;
-import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
@@ -171,26 +170,6 @@ class WaitingLockTest {
         });
 
         assertThat(total).contains(3);
-    }
-
-    /** Release 1.8.0 runs this caller, so it must need no suppression. */
-    @Test
-    void callerThatHasReadWhileAReservationRan_runs_andIsWarned() throws Exception {
-        String article = usedArticle(stock);
-        Pause pause = new Pause();
-        try (LogBook log = LogBook.open()) {
-            Caller<Integer> holder = hold(otherNode, article, false, pause);
-            Caller<Integer> reader = new Caller<>(() -> stock.inTransaction(() -> {
-                        stock.readTotal(article);
-                        return stock.await(article, () -> stock.addOneForUpdate(article));
-                    }))
-                    .untilItWaits();
-            pause.release();
-
-            assertThat(List.of(holder.get(), reader.get())).containsExactly(2, 3);
-            assertThat(log.warnings().stream().filter(warning -> warning.startsWith("IDEMPOTENT-735")))
-                    .hasSize(cluster.hasSnapshots() ? 1 : 0);
-        }
     }
 
     @Test

@@ -81,7 +81,11 @@ final class CallRejections {
                 Refusal.INVALID_OPERATION, call.operation().name(), JOINED_RECONCILIATION, null);
     }
 
+    /** Also logs why a lock has rejected a stale snapshot, because an HTTP client gets only the status 503. */
     static TransactionLostException claimFailed(Call call, Acquisition.Refused reply) {
+        if (call.definition().isLock() && StaleSnapshotException.in(reply).isPresent()) {
+            call.operation().warnings().everyMinute(Message.LOCK_NEWER_THAN_SNAPSHOT, explainStaleLock(reply));
+        }
         return TransactionLostException.rolledBack(
                 call.operation().name(),
                 StaleSnapshotException.in(reply).isPresent()
@@ -91,11 +95,14 @@ final class CallRejections {
     }
 
     private static String describeStaleSnapshot(Call call, Acquisition reply) {
-        if (!call.definition().isLock()) {
-            return STALE_SNAPSHOT;
-        }
-        return StaleSnapshotException.findChangedRow(reply).isPresent()
-                ? STALE_SNAPSHOT_OF_LOCK + LockClaims.REMEDY + " (" + Message.LOCK_NEWER_THAN_SNAPSHOT.id() + ")."
-                : STALE_SNAPSHOT_OF_LOCK + "Use READ COMMITTED, or REQUIRES_NEW on the method.";
+        return call.definition().isLock()
+                ? explainStaleLock(reply) + " (" + Message.LOCK_NEWER_THAN_SNAPSHOT.id() + ")."
+                : STALE_SNAPSHOT;
+    }
+
+    private static String explainStaleLock(Acquisition reply) {
+        boolean isLibrarysCheck = StaleSnapshotException.findChangedRow(reply).isPresent();
+        return STALE_SNAPSHOT_OF_LOCK
+                + (isLibrarysCheck ? LockClaims.REMEDY : "Use READ COMMITTED, or REQUIRES_NEW on the method");
     }
 }

@@ -2,6 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol.call;
 
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -25,9 +28,9 @@ import io.idempotent.spi.Reservation;
  */
 final class LockClaims {
     /** The advice for a call that the library, and not the database, has stopped because of its snapshot. */
-    static final String REMEDY =
-            "Use READ COMMITTED, or take the lock before the transaction reads. If the method reads"
-                    + " its data with FOR UPDATE, see docs/tasks/locks.md#what-the-work-reads";
+    static final String REMEDY = "Use READ COMMITTED. Otherwise take only one lock in a transaction, before it reads,"
+            + " and keep a connection of the pool free for the library. If the method reads its data with FOR UPDATE,"
+            + " see docs/tasks/locks.md#what-the-work-reads";
 
     /** How often a call reads a key whose row other calls keep replacing. */
     private static final int ROUNDS = 3;
@@ -39,13 +42,7 @@ final class LockClaims {
     }
 
     static SnapshotRule ruleOf(Call call) {
-        return isCheckSuppressed(call)
-                ? new SnapshotRule.Ignore()
-                : new SnapshotRule.Reject(() -> warnEveryMinute(
-                        call,
-                        "a call runs with a snapshot from before the previous holder's commit, and can overwrite that"
-                                + " holder's changes. "
-                                + REMEDY));
+        return isCheckSuppressed(call) ? SnapshotRule.IGNORE : SnapshotRule.REJECT;
     }
 
     private static boolean isCheckSuppressed(Call call) {
@@ -64,10 +61,16 @@ final class LockClaims {
             return ordinaryClaim.get();
         }
         Reservation wanted = call.reservation(owner);
+        boolean wasInterrupted = Thread.currentThread().isInterrupted();
+        // After a rejected insert, a transaction can no longer drop a snapshot. So it waits longer for a connection.
+        Duration patience = inPlace.expectsRow(call.digest()) ? RecordReads.PROMPT : choosePatienceAfterInsert(call);
         Optional<Acquisition> reply = inPlace.claimLock(wanted, ruleOf(call));
         boolean wasRowReplaced = false;
         for (int round = 0; reply.isEmpty() && round < ROUNDS; round++) {
-            Optional<Sighting> seen = reads.readPromptly(watch, () -> inPlace.prepare(wanted));
+            Optional<Sighting> seen = reads.readWithin(patience, watch, () -> inPlace.prepare(wanted));
+            if (!wasInterrupted && Thread.currentThread().isInterrupted()) {
+                return UnknownEnd.IN_PROGRESS;
+            }
             if (seen.isEmpty()) {
                 break;
             }
@@ -81,6 +84,12 @@ final class LockClaims {
             return UnknownEnd.IN_PROGRESS;
         }
         return reply.orElseGet(() -> inPlace.claimAfterReading(wanted, ruleOf(call)));
+    }
+
+    private static Duration choosePatienceAfterInsert(Call call) {
+        Duration patience = Collections.min(
+                List.of(RecordReads.maxStall(call), call.definition().waitLimit()));
+        return Collections.max(List.of(patience, RecordReads.PROMPT));
     }
 
     /** The ordinary claim cannot know that the check is suppressed, but it has already locked the row. */
@@ -146,7 +155,7 @@ final class LockClaims {
         if (watch == null || StaleSnapshotException.findChangedRow(reply).isPresent()) {
             return Optional.empty();
         }
-        Optional<Sighting> seen = reads.readPromptly(watch, () -> watch.probe(wanted));
+        Optional<Sighting> seen = reads.readWithin(RecordReads.PROMPT, watch, () -> watch.probe(wanted));
         if (seen.isEmpty() && call.definition().whenInProgress() == WhenInProgress.SKIP) {
             warnEveryMinute(
                     call,

@@ -7,6 +7,7 @@ import java.util.Optional;
 import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
+import io.idempotent.spi.Digest;
 import io.idempotent.spi.Reservation;
 
 /**
@@ -20,17 +21,11 @@ import io.idempotent.spi.Reservation;
 public interface InPlaceClaims {
 
     /** What a claim does if the transaction's snapshot is older than the commit of the key's previous holder. */
-    sealed interface SnapshotRule {
+    enum SnapshotRule {
         /** The claim acquires the key, and does not look at the snapshot. */
-        record Ignore() implements SnapshotRule {}
-
-        /**
-         * The claim replies with a {@link StaleSnapshotException}. But if the snapshot shows the previous holder as
-         * running, the claim acquires the key, because programs that read with FOR UPDATE rely on that.
-         *
-         * @param onStaleRun runs if the claim acquires the key with a stale snapshot
-         */
-        record Reject(Runnable onStaleRun) implements SnapshotRule {}
+        IGNORE,
+        /** The claim replies with a {@link StaleSnapshotException}. */
+        REJECT
     }
 
     /**
@@ -39,14 +34,25 @@ public interface InPlaceClaims {
      */
     Optional<Sighting> prepare(Reservation reservation);
 
+    /** Returns whether this node expects the lock to have a row. If not, {@link #claimLock} tries to insert one. */
+    boolean expectsRow(Digest digest);
+
     /** Claims the key of a lock by what this node remembers: it takes a prepared row, or else inserts one. */
     Optional<Acquisition> claimLock(Reservation reservation, SnapshotRule rule);
 
     /**
-     * Claims the key of a lock without a second connection. It reads the row in the caller's transaction, which begins
-     * the snapshot, so this is the last resort.
+     * Claims the key of a lock without a second connection. It reads the row in the caller's transaction. That begins a
+     * snapshot, which only a transaction that has done nothing else can drop again. So this is the last resort.
      */
     Acquisition claimAfterReading(Reservation reservation, SnapshotRule rule);
+
+    /**
+     * Returns whether {@link #claimAfterReading} has left locks in the caller's transaction that keep the holder from
+     * ending.
+     *
+     * @throws IllegalStateException if the database fails
+     */
+    boolean blocksHolder();
 
     /** Claims a key that has just been seen to be free. */
     Optional<Acquisition> claimSighted(Sighting seen, Reservation reservation, Completion presumed, SnapshotRule rule);

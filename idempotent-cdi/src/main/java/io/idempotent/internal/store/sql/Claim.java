@@ -4,6 +4,7 @@ package io.idempotent.internal.store.sql;
 
 import java.util.Optional;
 
+import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
 import io.idempotent.internal.protocol.store.RetentionMargin;
 import io.idempotent.internal.protocol.store.UnknownEnd;
 import io.idempotent.internal.store.sql.Row.State;
@@ -32,9 +33,17 @@ public record Claim(
         Completion presumed,
         boolean readsFirst,
         boolean recurs,
-        Optional<Owner> released,
+        Optional<Release> released,
         Runnable onRowFound,
         boolean isInXaBranch) {
+
+    /**
+     * The release of a key, which another connection has seen.
+     *
+     * @param owner the attempt that has released the key
+     * @param rule what the claim does if that attempt has committed, and the transaction's snapshot misses that commit
+     */
+    public record Release(Owner owner, SnapshotRule rule) {}
 
     /** Creates a claim for a key that does not belong to a periodic job. */
     public Claim(Reservation reservation, Completion presumed, boolean readsFirst, Runnable onRowFound) {
@@ -44,6 +53,11 @@ public record Claim(
     /** Returns whether the key is a lock's, whose calls store no outcome. */
     public boolean isLock() {
         return presumed.outcome().isEmpty();
+    }
+
+    /** Returns the release of the attempt that the given row names, if that attempt is known to have released the key. */
+    public Optional<Release> findRelease(Row row) {
+        return released.filter(release -> release.owner().equals(row.owner()));
     }
 
     Claim inXaBranch() {

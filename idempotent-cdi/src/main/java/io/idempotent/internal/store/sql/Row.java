@@ -485,7 +485,7 @@ public record Row(
         /**
          * Returns whether the attempt that owns the row has completed the call, whether or not its outcome is retained.
          */
-        boolean committed() {
+        public boolean committed() {
             return this == SUCCEEDED || this == RELEASED_BY_COMMIT;
         }
 

@@ -32,6 +32,9 @@ import io.idempotent.spi.Reservation;
 final class SqlInPlaceClaims implements InPlaceClaims {
     private static final int MAX_KEYS = 10_000;
 
+    /** The key of the transaction resource which notes that the transaction has read a lock's row. */
+    private static final String HAS_READ = SqlInPlaceClaims.class.getName();
+
     private final SqlStore store;
     private final RowClaims statements;
     private final RecentKeys recentKeys;
@@ -76,6 +79,11 @@ final class SqlInPlaceClaims implements InPlaceClaims {
     }
 
     @Override
+    public boolean expectsRow(Digest digest) {
+        return findKnownRow(digest).isPresent() || expectsUnknownRow(digest);
+    }
+
+    @Override
     public Optional<Acquisition> claimLock(Reservation reservation, SnapshotRule rule) {
         return claim(reservation, Completion.FREE, (session, claim) -> {
             Optional<OldRow> row = session.resource(reservation.owner(), ClaimedRow.class)
@@ -113,12 +121,21 @@ final class SqlInPlaceClaims implements InPlaceClaims {
     @Override
     public Acquisition claimAfterReading(Reservation reservation, SnapshotRule rule) {
         Optional<Acquisition> reply = claim(reservation, Completion.FREE, (session, claim) -> {
+            session.putResource(HAS_READ, true);
             Optional<Row> row = statements.readInSnapshot(session, reservation.digest());
             return row.isPresent() && !row.get().canBeTakenOver()
                     ? Optional.of(row.get().replyTo(reservation))
                     : takeOverOrInsert(session, claim, row.map(Row::asOldRow), rule);
         });
         return reply.orElse(UnknownEnd.IN_PROGRESS);
+    }
+
+    @Override
+    public boolean blocksHolder() {
+        return new SqlRecordWatch(store)
+                .checkInCallersTransaction(
+                        session -> session.resource(HAS_READ, Boolean.class).isPresent()
+                                && store.database().dialect().holdsReadLocks(session));
     }
 
     @Override

@@ -160,7 +160,11 @@ public final class SqlStore implements DatabaseStore {
             });
             return reply.map(this::countIfAcquired);
         } catch (SQLException | RuntimeException failure) {
-            return Optional.of(reportFailedClaim(failure));
+            // The rejection of a lock logs its stale snapshot, which must not look like a failure of the database.
+            return Optional.of(
+                    claim.isLock() && isSnapshotConflict(failure)
+                            ? StaleSnapshotException.ofAbort(RedactedSqlError.redact(failure))
+                            : reportFailedClaim(failure));
         }
     }
 
@@ -181,9 +185,13 @@ public final class SqlStore implements DatabaseStore {
 
     private Acquisition reportFailedClaim(Exception failure) {
         Exception reported = database.reported(failure);
-        return RedactedSqlError.databaseErrors(failure).stream().anyMatch(database.dialect()::isSnapshotConflict)
+        return isSnapshotConflict(failure)
                 ? StaleSnapshotException.ofAbort(reported)
                 : Acquisition.unavailable(reported);
+    }
+
+    private boolean isSnapshotConflict(Exception failure) {
+        return RedactedSqlError.databaseErrors(failure).stream().anyMatch(database.dialect()::isSnapshotConflict);
     }
 
     private Claim newClaim(Reservation reservation, Completion presumed, KeyHint hint) throws Exception {

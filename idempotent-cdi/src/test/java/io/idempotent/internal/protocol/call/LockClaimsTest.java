@@ -5,10 +5,12 @@ package io.idempotent.internal.protocol.call;
 import java.util.Optional;
 
 import io.idempotent.internal.protocol.store.InPlaceClaims;
+import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
 import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
 import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
+import io.idempotent.spi.Digest;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
 import org.junit.jupiter.api.Test;
@@ -44,6 +46,16 @@ class LockClaimsTest {
         @Override
         public Optional<Sighting> prepare(Reservation reservation) {
             return Optional.of(sighting);
+        }
+
+        @Override
+        public boolean expectsRow(Digest digest) {
+            return true;
+        }
+
+        @Override
+        public boolean blocksHolder() {
+            return false;
         }
 
         @Override

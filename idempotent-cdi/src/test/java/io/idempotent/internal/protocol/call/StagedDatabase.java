@@ -17,8 +17,10 @@ import java.util.function.Supplier;
 import io.idempotent.internal.protocol.store.ChildKeyUse;
 import io.idempotent.internal.protocol.store.DatabaseStore;
 import io.idempotent.internal.protocol.store.InPlaceClaims;
+import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
 import io.idempotent.internal.protocol.store.KeyHint;
 import io.idempotent.internal.protocol.store.RecordWatch;
+import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
 import io.idempotent.internal.protocol.store.TransactionGuard;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
@@ -154,7 +156,7 @@ public final class StagedDatabase extends StagedStore implements DatabaseStore, 
     }
 
     @Override
-    public Acquisition claimAfter(Owner released, Reservation reservation, Completion presumed) {
+    public Acquisition claimAfter(Owner released, Reservation reservation, Completion presumed, SnapshotRule rule) {
         throw new UnsupportedOperationException();
     }
 

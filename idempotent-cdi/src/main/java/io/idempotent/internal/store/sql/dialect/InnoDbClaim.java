@@ -60,6 +60,13 @@ class InnoDbClaim extends StandardClaim {
     @Override
     boolean delete(Row row) throws SQLException {
         if (row.state() == State.IN_PROGRESS) {
+            boolean mayMissCommit = claim.findRelease(row)
+                    .filter(release -> release.rule() == SnapshotRule.REJECT)
+                    .isPresent();
+            if (mayMissCommit) {
+                // The row has changed since the snapshot, so claimInPlace finds out whether its attempt has committed.
+                return false;
+            }
             session.update(InnoDbDialect.ADD_EXPIRED_LEASE, row.asRead());
         }
         return super.delete(row);
@@ -87,13 +94,11 @@ class InnoDbClaim extends StandardClaim {
      */
     @Override
     Optional<Acquisition> claimInPlace(Row row, Discard discard) throws SQLException {
-        InnoDbTakeover takeover = new InnoDbTakeover(dialect, session, claim);
+        InnoDbTakeover takeover = new InnoDbTakeover(dialect, session, claim, /* mayWait= */ false);
         OldRow old = row.asOldRow();
         if (discard == Discard.TIMED_OUT && row.state() != State.IN_PROGRESS) {
-            return takeover.run(old, new SnapshotRule.Ignore());
+            return takeover.run(old, SnapshotRule.IGNORE);
         }
-        return discard == Discard.CHANGED && claim.isLock()
-                ? takeover.run(old, new SnapshotRule.Reject(() -> {}))
-                : Optional.empty();
+        return discard == Discard.CHANGED && claim.isLock() ? takeover.run(old, SnapshotRule.REJECT) : Optional.empty();
     }
 }

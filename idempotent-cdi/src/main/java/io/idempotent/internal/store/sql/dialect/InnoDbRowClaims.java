@@ -88,14 +88,17 @@ final class InnoDbRowClaims implements RowClaims {
     @Override
     public Optional<Acquisition> takeOver(Session session, Claim claim, OldRow row, SnapshotRule rule)
             throws SQLException {
-        return new InnoDbTakeover(dialect, session, claim).run(row, rule);
+        return new InnoDbTakeover(dialect, session, claim, /* mayWait= */ true).run(row, rule);
     }
 
     @Override
     @SuppressWarnings("try") // the resource is only there to be closed
     public Optional<Row> readInSnapshot(Session session, Digest digest) throws SQLException {
         try (Undo lockWaits = dialect.disableLockWaits(session.connection())) {
-            return dialect.read(session, digest);
+            InnoDbSavepoint start = InnoDbSavepoint.setForClaim(session);
+            Optional<Row> row = dialect.read(session, digest);
+            start.rollBack(session);
+            return row;
         }
     }
 

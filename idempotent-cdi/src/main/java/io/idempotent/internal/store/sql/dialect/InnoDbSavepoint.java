@@ -2,7 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.dialect;
 
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 
 import io.idempotent.internal.store.sql.Session;
 
@@ -41,6 +43,23 @@ record InnoDbSavepoint(String name) {
      */
     void rollBack(Session session) throws SQLException {
         StandardDialect.execute(session.connection(), "ROLLBACK TO SAVEPOINT " + name);
+    }
+
+    /**
+     * Does the same as {@link #rollBack}, and returns whether that has dropped the transaction's locks. The server then
+     * rolls InnoDB back as a whole, which it counts apart from a rollback to a savepoint.
+     */
+    boolean rollBackWithLocks(Session session) throws SQLException {
+        long before = countWholeRollbacks(session);
+        rollBack(session);
+        return countWholeRollbacks(session) > before;
+    }
+
+    private static long countWholeRollbacks(Session session) throws SQLException {
+        try (Statement statement = session.connection().createStatement();
+                ResultSet counter = statement.executeQuery("SHOW SESSION STATUS LIKE 'Handler_rollback'")) {
+            return counter.next() ? counter.getLong(2) : 0;
+        }
     }
 
     /** Releases the savepoint. Returns false if the savepoint was already gone. */

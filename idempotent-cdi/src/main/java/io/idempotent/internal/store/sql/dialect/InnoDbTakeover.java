@@ -59,8 +59,11 @@ final class InnoDbTakeover {
     private final Dialect dialect;
     private final Session session;
     private final Claim claim;
+    private final boolean mayWait;
 
-    InnoDbTakeover(Dialect dialect, Session session, Claim claim) {
+    /** Creates an instance. If the call may wait, it is not left to do so with a running reservation's row locked. */
+    InnoDbTakeover(Dialect dialect, Session session, Claim claim, boolean mayWait) {
+        this.mayWait = mayWait;
         this.dialect = dialect;
         this.session = session;
         this.claim = claim;
@@ -77,8 +80,8 @@ final class InnoDbTakeover {
 
     /** Returns empty if the row is gone. */
     Optional<Acquisition> run(OldRow old, SnapshotRule rule) throws SQLException {
-        if (rule instanceof SnapshotRule.Reject reject) {
-            return runUnlessStale(old, reject);
+        if (rule == SnapshotRule.REJECT) {
+            return runUnlessStale(old);
         }
         Locking locking = lock(old);
         return locking instanceof Locking.Locked locked ? Optional.of(take(locked.row(), old)) : replyTo(locking);
@@ -89,27 +92,50 @@ final class InnoDbTakeover {
      * so it must follow the lock. If this is the transaction's first use of InnoDB, the savepoint then drops both the
      * snapshot and the lock, and the row is locked again. The transaction can so wait for a second lock, too.
      */
-    private Optional<Acquisition> runUnlessStale(OldRow old, SnapshotRule.Reject rule) throws SQLException {
+    private Optional<Acquisition> runUnlessStale(OldRow old) throws SQLException {
         InnoDbSavepoint start = InnoDbSavepoint.setForClaim(session);
-        Locking first = lock(old);
-        Optional<Row> inSnapshot = first instanceof Locking.Locked ? read(READ, old) : Optional.empty();
-        start.rollBack(session);
-        if (!(first instanceof Locking.Locked current)) {
-            return replyTo(first);
+        return withFreeRow(old, start, current -> {
+            Optional<Row> inSnapshot = read(READ, old);
+            start.rollBack(session);
+            return inSnapshot.filter(seen -> showsLastCommit(seen, current)).isPresent()
+                    ? withFreeRow(old, start, again -> Optional.of(take(again, old)))
+                    : Optional.of(StaleSnapshotException.ofChangedRow(old));
+        });
+    }
+
+    /** Locks the row, and takes the next step if the row may be free. Otherwise it rolls back to the savepoint. */
+    private Optional<Acquisition> withFreeRow(
+            OldRow old, InnoDbSavepoint start, Session.SqlFunction<Row, Optional<Acquisition>> next)
+            throws SQLException {
+        Locking locking = lock(old);
+        if (!(locking instanceof Locking.Locked locked)) {
+            start.rollBack(session);
+            return replyTo(locking);
         }
-        if (!mayBeFree(current.row(), old)) {
-            return Optional.of(UnknownEnd.IN_PROGRESS);
+        if (mayBeFree(locked.row(), old)) {
+            return next.apply(locked.row());
         }
-        if (!inSnapshot.map(Row::owner).equals(Optional.of(current.row().owner()))) {
-            return Optional.of(StaleSnapshotException.ofChangedRow(old));
+        return Optional.of(start.rollBackWithLocks(session) ? UnknownEnd.IN_PROGRESS : leaveLocked(locked.row(), old));
+    }
+
+    /** A holder that has reserved the key owns the row both before and after its commit, so the states must be compared. */
+    private static boolean showsLastCommit(Row inSnapshot, Row current) {
+        boolean hasCommittedSince =
+                inSnapshot.state() == State.IN_PROGRESS && current.state().committed();
+        return inSnapshot.owner().equals(current.owner()) && !hasCommittedSince;
+    }
+
+    /**
+     * Returns the reply for a row that is not free, and stays locked until the caller's transaction ends. A running
+     * reservation cannot end before that, so a call that would wait for it gets a reply that rolls its transaction back.
+     */
+    private Acquisition leaveLocked(Row current, OldRow old) {
+        if (!mayWait || current.state() != State.IN_PROGRESS) {
+            return UnknownEnd.IN_PROGRESS;
         }
-        Optional<Acquisition> reply = run(old, new SnapshotRule.Ignore());
-        boolean missesCommit = inSnapshot.orElseThrow().state() == State.IN_PROGRESS
-                && current.row().state() == State.RELEASED_BY_COMMIT;
-        if (missesCommit && reply.orElse(UnknownEnd.IN_PROGRESS) instanceof Acquisition.Acquired) {
-            rule.onStaleRun().run();
-        }
-        return reply;
+        return claim.isLock()
+                ? StaleSnapshotException.ofChangedRow(old)
+                : Acquisition.unavailable(new IllegalStateException("The claim has locked the row of a running call"));
     }
 
     private static Optional<Acquisition> replyTo(Locking failed) {
@@ -141,7 +167,7 @@ final class InnoDbTakeover {
     private Acquisition take(Row current, OldRow old) throws SQLException {
         return mayBeFree(current, old) && update(current)
                 ? new Acquisition.Acquired(claim.reservation().hold(), current.state() == State.IN_PROGRESS)
-                : UnknownEnd.IN_PROGRESS;
+                : leaveLocked(current, old);
     }
 
     /** Writes the claim into a row that this transaction has locked. Returns false if that row is not free. */

@@ -103,8 +103,7 @@ class StandardClaim {
             }
             claim.onRowFound().run();
             Optional<Row> row = dialect.read(session, digest);
-            boolean isReleased = row.isPresent()
-                    && claim.released().equals(Optional.of(row.get().owner()));
+            boolean isReleased = row.flatMap(claim::findRelease).isPresent();
             if (row.isPresent() && !row.get().canBeTakenOver() && !isReleased) {
                 return isLockOutOfSight(row.get())
                         ? StaleSnapshotException.ofInvisibleRow()
