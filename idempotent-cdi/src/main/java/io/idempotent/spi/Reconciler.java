@@ -20,8 +20,8 @@ package io.idempotent.spi;
  * {@link DoubtfulAttempt#childKey(String) child key}. That second option is safe only if the remote system still
  * deduplicates by that key, and the data stays missing until somebody retries.
  *
- * <p>A call whose transaction commits despite an exception is never reconciled. A call that would join its caller's
- * transaction is rejected, because that caller's rollback would remove the call's record.
+ * <p>A call whose transaction commits despite an exception is never reconciled. With {@code RECONCILE}, a call that
+ * would join its caller's transaction is rejected, because that caller's rollback would remove the call's record.
  */
 @FunctionalInterface
 public interface Reconciler {

@@ -51,8 +51,8 @@ import org.junit.jupiter.api.parallel.Isolated;
  *       applies only the descriptor's application exceptions, and only those in {@code META-INF/ejb-jar.xml}.
  * </ul>
  *
- * <p>In these cases, the test fails even if your code catches the exception. Otherwise it could pass without having run
- * what a server runs.
+ * <p>If this list says that a test fails, it fails even if your code catches the exception. Otherwise it could pass
+ * without having run what a server runs.
  *
  * <p>Under {@code @TestInstance(PER_CLASS)}, the tests of a class share their beans and their database. A subclass or
  * a {@code @Nested} class inherits this annotation, and can add to it with one of its own.
