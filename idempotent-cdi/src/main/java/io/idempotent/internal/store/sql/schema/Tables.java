@@ -152,7 +152,7 @@ final class Tables {
     String remedyIfUnreadable(String ifMissing) {
         return "The library looked in " + describeSearchedSchema()
                 + ". If the tables are in another schema, set idempotent.sql.schema-name, or leave that unset"
-                + " and change the datasource's default schema (docs/operations/tables.md#flyway-and-liquibase). If they"
+                + " and change the datasource's default schema (docs/operations/tables.md#another-schema). If they"
                 + " are in this one, grant this user access to them and the schema (docs/operations/tables.md#privileges)."
                 + " If they do not exist, " + ifMissing;
     }
