@@ -18,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Dependent
 class Audit {
     static final String ONE_CHARGE = "no order is charged twice";
+    static final String ONE_REFUND = "no refund is made twice, even if it has failed";
     static final String NO_MISSING_ROW = "the ledger has every row of the provider's books";
     static final String NO_EXTRA_ROW = "the ledger has no row beyond the provider's books";
     static final String TRANSFER_STAYS = "no good payment through a bank is cancelled";
@@ -44,7 +45,13 @@ class Audit {
                 .map(Intent::card)
                 .as(TRANSFER_STAYS)
                 .doesNotContain("transfer", "slow");
-        assertThat(books).as("no refund is paid twice").doesNotHaveDuplicates();
+        // A clerk who was told of a failure has repaid the customer under another number.
+        for (Intent charge : provider.paidCharges(order)) {
+            assertThat(provider.refunds(charge.id()))
+                    .map(RefundRow::number)
+                    .as(ONE_REFUND)
+                    .doesNotHaveDuplicates();
+        }
 
         List<Row> booked = ledger.entries(order).stream()
                 .filter(entry -> entry.getCents() != 0)

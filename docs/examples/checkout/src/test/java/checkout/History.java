@@ -13,6 +13,7 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 
 import checkout.SimulatedProvider.Intent;
+import checkout.SimulatedProvider.RefundRow;
 import io.idempotent.InDoubtException;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.testkit.TestRecords;
@@ -94,6 +95,25 @@ class History {
             payInOldTabs(order);
             audit.check(order);
         }
+
+        letPass(Duration.ofDays(40));
+        for (String order : ORDERS) {
+            retryFailedRefunds(order);
+            audit.check(order);
+        }
+    }
+
+    /** The ledger has no row for a failed refund, so only the record of its call stops a late retry. */
+    private void retryFailedRefunds(String order) {
+        for (Intent paid : provider.paidCharges(order)) {
+            for (RefundRow refund : provider.refunds(paid.id())) {
+                if (refund.status().equals("failed")) {
+                    step(
+                            "a late retry of the failed refund " + refund.number(),
+                            () -> checkout.refund(order, refund.number(), refund.cents()));
+                }
+            }
+        }
     }
 
     private void randomEvent(String order) {
@@ -123,6 +143,14 @@ class History {
         latestCallback();
     }
 
+    /** The ledger gets a decline that belongs to no round of the shop. */
+    private void cancelLink(String order) {
+        step(
+                "a payment link for " + order + " is declined, and then cancelled",
+                () -> provider.setStatus(provider.payByLink(order, PRICE, "declined"), "canceled"));
+        latestCallback();
+    }
+
     private void refundInDashboard(String order) {
         for (Intent paid : provider.paidCharges(order)) {
             provider.setSlowRefunds(false);
@@ -140,7 +168,9 @@ class History {
             case 2 -> payInOldTabs(order);
             default -> {
                 int round = ledger.lastDeclinedRound(order) + 1;
-                withTrouble(() -> step("cancel " + order, () -> checkReported(order, checkout.cancel(order, round))));
+                withTrouble(
+                        order,
+                        () -> step("cancel " + order, () -> checkReported(order, checkout.cancel(order, round))));
             }
         }
     }
@@ -153,11 +183,11 @@ class History {
     private void payOrRefund(String order) {
         int percentOfPayments = ledger.payment(order).isPresent() ? 20 : 90;
         if (random.nextInt(100) < percentOfPayments) {
-            withTrouble(() -> pay(order, oneOf(CARDS)));
+            withTrouble(order, () -> pay(order, oneOf(CARDS)));
         } else {
             int number = 1 + random.nextInt(REFUNDS.size());
             provider.setSlowRefunds(random.nextInt(4) == 0);
-            withTrouble(() -> refund(order, number));
+            withTrouble(order, () -> refund(order, number));
         }
     }
 
@@ -190,7 +220,7 @@ class History {
             steps.add("  -> " + refund.status());
             Status actual = statusOf(provider.refunds(refund.charge()).stream()
                     .filter(row -> row.number().equals(refund.number()))
-                    .map(SimulatedProvider.RefundRow::status)
+                    .map(RefundRow::status)
                     .findFirst());
             assertThat(refund.status()).as("the clerk is told the truth").isEqualTo(actual);
             assertThat(List.of(refund.order(), refund.number())).containsExactly(order, "R-" + number);
@@ -206,8 +236,8 @@ class History {
         };
     }
 
-    private void withTrouble(Runnable click) {
-        var meanwhile = new FutureTask<>(() -> beforeTheResponse(click), null);
+    private void withTrouble(String order, Runnable click) {
+        var meanwhile = new FutureTask<>(() -> beforeTheResponse(order, click), null);
         remote.nextRequest(anyFault(), meanwhile);
         withUnreliableLedger(click);
         remote.nextRequest(Fault.NONE);
@@ -218,13 +248,17 @@ class History {
     }
 
     /** The event has its own thread, like a second request. The first one waits, so that their order is fixed. */
-    private void beforeTheResponse(Runnable click) {
+    private void beforeTheResponse(String order, Runnable click) {
         steps.add("  the shop waits for the response");
-        switch (random.nextInt(4)) {
+        switch (random.nextInt(5)) {
             case 0 -> click.run();
             case 1 -> latestCallback();
             // This fault hits the request that cancels a failed charge.
             case 2 -> remote.nextRequest(anyFault());
+            case 3 -> {
+                cancelLink(order);
+                click.run();
+            }
             default -> {}
         }
     }

@@ -325,4 +325,32 @@ class MistakesTest {
             assertBreaks(History.CHALLENGE_STAYS);
         }
     }
+
+    @Nested
+    @IdempotentTest(exclude = Ledger.class)
+    class DeclinesCountedAsRounds extends Mistake {
+        @ApplicationScoped
+        static class Wrong extends Ledger {
+            @Override
+            public int lastDeclinedRound(String order) {
+                return (int) entries(order).stream()
+                        .filter(entry -> entry.getKind() == LedgerEntry.Kind.DECLINE)
+                        .count();
+            }
+        }
+
+        @Test
+        void letsACancelledLinkEndARoundInDoubt() throws SQLException {
+            assertBreaks(Audit.ONE_CHARGE);
+        }
+    }
+
+    @Nested
+    @IdempotentTest(settings = "checkout.Refunds/refund/Idempotent/retention=P30D")
+    class RefundRetainedForThirtyDays extends Mistake {
+        @Test
+        void sendsAFailedRefundAgain() throws SQLException {
+            assertBreaks(Audit.ONE_REFUND);
+        }
+    }
 }
