@@ -165,7 +165,7 @@ class RollingUpgradeIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.6.0", "1.7.0", "1.8.0"})
+    @ValueSource(strings = {"1.6.0", "1.7.0", "1.8.0", "1.9.0"})
     void upgrade_withRecordsEntitiesAndALock_keepsOneEffectAndOneResponsePerKey(String release) throws Exception {
         execute("ALTER TABLE booking ADD id BIGSERIAL, ADD version INT");
         shoppers.alsoOrder(Kind.RECORD);

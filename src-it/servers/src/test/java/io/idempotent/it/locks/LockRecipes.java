@@ -3,6 +3,7 @@
 package io.idempotent.it.locks;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -10,9 +11,13 @@ import java.util.stream.IntStream;
 import io.idempotent.TransactionLostException;
 import io.idempotent.it.locks.app.Caller;
 import io.idempotent.it.server.Http;
+import io.idempotent.it.server.ServerProcess;
+import io.idempotent.it.server.WildFlyServer;
+import io.idempotent.testing.Eventually;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.function.Executable;
 
+import static io.idempotent.it.locks.app.Caller.BATCH;
 import static io.idempotent.it.locks.app.Caller.EJB_METHOD;
 import static io.idempotent.it.locks.app.Caller.JOINED;
 import static io.idempotent.it.locks.app.Caller.LOCKS_FIRST;
@@ -21,11 +26,12 @@ import static io.idempotent.it.locks.app.Caller.READS_FIRST;
 import static io.idempotent.it.locks.app.Caller.READS_FOR_UPDATE;
 import static io.idempotent.it.locks.app.Caller.RECEIPT;
 import static io.idempotent.it.locks.app.Caller.RECEIPT_IN_EJB;
+import static io.idempotent.it.locks.app.Caller.UNCHECKED_IN_OWN_TRANSACTION;
 import static io.idempotent.it.locks.app.Caller.WRITES_FIRST;
 import static io.idempotent.it.locks.app.StockResource.RETURNED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The cases of the manual's locks, for one or two nodes. */
+/** Stages each order of events that the manual describes for its locks, on one or two nodes. */
 final class LockRecipes {
     private static final int WAITERS = 4;
     private static final int NEW_KEYS = 12;
@@ -47,8 +53,11 @@ final class LockRecipes {
     private final List<Http> nodes;
     private final Http first;
     private final Http last;
+    private final ServerProcess lastServer;
 
-    LockRecipes(LockTraffic traffic, List<Http> nodes) {
+    /** The server is that of the last node. */
+    LockRecipes(LockTraffic traffic, List<Http> nodes, ServerProcess lastServer) {
+        this.lastServer = lastServer;
         this.traffic = traffic;
         this.nodes = nodes;
         this.first = nodes.get(0);
@@ -59,6 +68,8 @@ final class LockRecipes {
         List<DynamicTest> cases = new ArrayList<>();
         // This case also loads the classes, so that the later ones spend no part of their wait on that.
         cases.add(checked("a lone caller gets a new and a used key", this::runAlone));
+        // The library logs this message once a minute, so no other rejection comes before this case.
+        cases.add(checked("a rejection is explained in the log", this::rejectAndLog));
         // A gap lock covers more of a small table, so this case comes early.
         cases.add(checked("new keys run beside a used key that is held", this::runBesideAHeldKey));
         for (List<Caller> callers : RIVALS) {
@@ -67,27 +78,43 @@ final class LockRecipes {
                     callers + " take turns on a used key", () -> takeTurns(callers, usedArticle(callers.get(0)))));
         }
         cases.add(checked("two articles are locked without the check", () -> takeTurnsOnTwo(READS_FOR_UPDATE)));
-        cases.add(checked("two articles are locked at the latest by a retry", this::runOrRetryOnTwo));
-        cases.add(checked("a second lock is waited for after a key that the node knows", this::waitAfterAKnownKey));
-        cases.add(checked("a second lock is taken at the latest by a retry", this::runOrRetryAtSecondLock));
-        cases.add(checked("a third lock is waited for without the check", () -> waitForLastLock(READS_FOR_UPDATE, 3)));
-        cases.add(checked("a lock after a read is rejected", () -> rejectAtLastLock(READS_FIRST, 1)));
-        cases.add(checked("a second lock after a write is rejected", () -> rejectAtLastLock(WRITES_FIRST, 2)));
-        cases.add(checked("a third lock is rejected", () -> rejectAtLastLock(LOCKS_FIRST, 3)));
+        for (Caller holder : List.of(JOINED, OWN_TRANSACTION)) {
+            String behind = " behind " + holder;
+            cases.add(checked("a second lock after a known key waits" + behind, () -> waitAfterAKnownKey(holder)));
+            cases.add(checked("a second lock runs or is retried" + behind, () -> runOrRetryAtSecondLock(holder)));
+            cases.add(checked("a batch's second item waits" + behind, () -> waitForLastLock(holder, BATCH, 2)));
+            cases.add(checked(
+                    "a lock after a read is rejected" + behind, () -> rejectAtLastLock(holder, READS_FIRST, 1)));
+            cases.add(checked(
+                    "a second lock after a write is rejected" + behind,
+                    () -> rejectAtLastLock(holder, WRITES_FIRST, 2)));
+            cases.add(checked("a third lock is rejected" + behind, () -> rejectAtLastLock(holder, LOCKS_FIRST, 3)));
+        }
+        for (Caller holder : List.of(READS_FOR_UPDATE, UNCHECKED_IN_OWN_TRANSACTION)) {
+            cases.add(checked(
+                    "a third lock without the check waits behind " + holder,
+                    () -> waitForLastLock(holder, READS_FOR_UPDATE, 3)));
+        }
         cases.add(checked("a retried delivery is replayed without the lock", this::replayBesideAHeldKey));
+        cases.add(checked("a caller waits and runs after its pool was full", this::waitAfterAFullPool));
         return cases;
     }
 
     /** At this level, it does not matter what a transaction has done before it asks for a lock. */
     List<DynamicTest> casesAtReadCommitted() {
-        return List.of(
-                checked("a lone caller gets a new and a used key", this::runAlone),
-                checked(
-                        "mixed callers take turns",
-                        () -> takeTurns(List.of(READS_FIRST, OWN_TRANSACTION), usedArticle(JOINED))),
-                checked("two articles are locked", () -> takeTurnsOnTwo(LOCKS_FIRST)),
-                checked("a second lock after a write is waited for", () -> waitForLastLock(WRITES_FIRST, 2)),
-                checked("a third lock is waited for", () -> waitForLastLock(LOCKS_FIRST, 3)));
+        List<DynamicTest> cases = new ArrayList<>();
+        cases.add(checked("a lone caller gets a new and a used key", this::runAlone));
+        cases.add(checked(
+                "mixed callers take turns",
+                () -> takeTurns(List.of(READS_FIRST, OWN_TRANSACTION), usedArticle(JOINED))));
+        cases.add(checked("two articles are locked", () -> takeTurnsOnTwo(LOCKS_FIRST)));
+        for (Caller holder : List.of(JOINED, OWN_TRANSACTION)) {
+            String behind = " waits behind " + holder;
+            cases.add(checked("a lock after a read" + behind, () -> waitForLastLock(holder, READS_FIRST, 1)));
+            cases.add(checked("a second lock after a write" + behind, () -> waitForLastLock(holder, WRITES_FIRST, 2)));
+            cases.add(checked("a third lock" + behind, () -> waitForLastLock(holder, LOCKS_FIRST, 3)));
+        }
+        return cases;
     }
 
     private DynamicTest checked(String name, Executable calls) {
@@ -127,15 +154,6 @@ final class LockRecipes {
         assertThat(traffic.queueBehind(holder, rivalsForTwoArticles(holder))).containsOnly(RETURNED);
     }
 
-    private void runOrRetryOnTwo() throws SQLException {
-        StockCall holder = callOfUsedArticles(first, LOCKS_FIRST, 2);
-        List<StockCall> rivals = rivalsForTwoArticles(holder);
-        List<String> responses = traffic.queueBehind(holder, rivals);
-        for (int i = 0; i < rivals.size(); i++) {
-            retryIfRejected(rivals.get(i), responses.get(i));
-        }
-    }
-
     private List<StockCall> rivalsForTwoArticles(StockCall holder) {
         String tea = holder.articles().get(0);
         String rice = holder.articles().get(1);
@@ -146,31 +164,52 @@ final class LockRecipes {
                 StockCall.of(first, holder.caller(), rice));
     }
 
-    private void waitAfterAKnownKey() throws SQLException {
+    private void waitAfterAKnownKey(Caller holder) throws SQLException {
         StockCall call = callOfUsedArticles(last, LOCKS_FIRST, 2);
         traffic.run(StockCall.of(last, JOINED, call.articles().get(0)));
-        assertThat(queueAtLastLock(call)).isEqualTo(RETURNED);
+        assertThat(queueAtLastLock(holder, call)).isEqualTo(RETURNED);
     }
 
     /** A node that does not know the first key tries an insert, after which the check of that lock begins a snapshot. */
-    private void runOrRetryAtSecondLock() throws SQLException {
+    private void runOrRetryAtSecondLock(Caller holder) throws SQLException {
         StockCall call = callOfUsedArticles(last, LOCKS_FIRST, 2);
-        retryIfRejected(call, queueAtLastLock(call));
-    }
-
-    private void waitForLastLock(Caller caller, int locks) throws SQLException {
-        assertThat(queueAtLastLock(callOfUsedArticles(last, caller, locks))).isEqualTo(RETURNED);
-    }
-
-    private void rejectAtLastLock(Caller caller, int locks) throws SQLException {
-        StockCall call = callOfUsedArticles(last, caller, locks);
-        retryAfterRejection(call, queueAtLastLock(call));
-    }
-
-    private void retryIfRejected(StockCall call, String response) {
+        String response = queueAtLastLock(holder, call);
         if (!response.equals(RETURNED)) {
             retryAfterRejection(call, response);
         }
+    }
+
+    private void waitForLastLock(Caller holder, Caller caller, int locks) throws SQLException {
+        assertThat(queueAtLastLock(holder, callOfUsedArticles(last, caller, locks)))
+                .isEqualTo(RETURNED);
+    }
+
+    private void rejectAtLastLock(Caller holder, Caller caller, int locks) throws SQLException {
+        StockCall call = callOfUsedArticles(last, caller, locks);
+        retryAfterRejection(call, queueAtLastLock(holder, call));
+    }
+
+    private void rejectAndLog() throws SQLException {
+        rejectAtLastLock(JOINED, READS_FIRST, 1);
+        Eventually.holds(
+                Duration.ofSeconds(30),
+                () -> lastServer
+                        .log()
+                        .lines()
+                        .anyMatch(line -> line.contains("IDEMPOTENT-735") && line.contains("READ COMMITTED")));
+    }
+
+    /** The call with the pool's last connection leaves the library none for its own read, which is therefore late. */
+    private void waitAfterAFullPool() throws SQLException {
+        String article = traffic.newArticle();
+        traffic.run(StockCall.of(last, OWN_TRANSACTION, article));
+        String other = usedArticle(OWN_TRANSACTION);
+        traffic.run(StockCall.of(last, OWN_TRANSACTION, other));
+        int poolSize = lastServer instanceof WildFlyServer ? 20 : 32;
+        traffic.runBesideOccupiedConnections(poolSize - 1, StockCall.of(last, JOINED, other));
+
+        assertThat(queueAtLastLock(OWN_TRANSACTION, StockCall.of(last, RECEIPT, article)))
+                .isEqualTo(RETURNED);
     }
 
     /** The caller's snapshot has begun before the holder's commit. Its retry has a new one, and so runs. */
@@ -181,9 +220,9 @@ final class LockRecipes {
         traffic.run(call);
     }
 
-    private String queueAtLastLock(StockCall call) {
+    private String queueAtLastLock(Caller holder, StockCall call) {
         String article = call.articles().get(call.articles().size() - 1);
-        return traffic.queueBehind(StockCall.of(first, call.caller(), article), List.of(call))
+        return traffic.queueBehind(StockCall.of(first, holder, article), List.of(call))
                 .get(0);
     }
 

@@ -122,6 +122,17 @@ public final class LockTraffic implements AutoCloseable {
         return awaitAll(calls.stream().map(this::send).toList());
     }
 
+    /** Makes a call that must return, while other work occupies so many connections of its node. */
+    void runBesideOccupiedConnections(int count, StockCall call) {
+        LockObserver.Stop stop = observer.stopNextHolder(Stock.POOL);
+        CompletableFuture<?> occupying = call.node().callLater("stock/occupy?count=" + count);
+        try (stop) {
+            Eventually.holds(LIMIT, stop::isReached);
+            run(call);
+        }
+        occupying.join();
+    }
+
     /** Lets the holder keep its lock until all other calls wait or have failed, and returns their responses. */
     List<String> queueBehind(StockCall holder, List<StockCall> waiters) {
         return queueBehind(holder, waiters, List.of());

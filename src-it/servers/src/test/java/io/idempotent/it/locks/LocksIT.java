@@ -25,9 +25,11 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import static io.idempotent.it.server.Pool.Option.READ_COMMITTED;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 
 /**
@@ -37,8 +39,6 @@ import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 @Tag("slow")
 class LocksIT {
     private static final String SUPPRESSION = "idempotent.suppress-checks=unchecked-lock:735";
-    private static final String READ_COMMITTED =
-            "set resources.jdbc-connection-pool.%s.transaction-isolation-level=read-committed";
 
     private final Deque<AutoCloseable> toClose = new ArrayDeque<>();
 
@@ -52,13 +52,14 @@ class LocksIT {
     @TestFactory
     List<DynamicContainer> recipes_onTwoPayaraNodes() throws Exception {
         Pool usual = Pool.of(TestDatabase.MARIADB, false, true);
-        Pool committed = Pool.of(TestDatabase.MARIADB, false, true).named("committed");
+        Pool committed =
+                Pool.of(TestDatabase.MARIADB, false, true).named("committed").with(READ_COMMITTED);
         LockTraffic usualTraffic = opened(new LockTraffic(usual.url()));
         LockTraffic committedTraffic = opened(new LockTraffic(committed.url()));
         List<Http> usualNodes = new ArrayList<>();
         List<Http> committedNodes = new ArrayList<>();
-        for (String name : List.of("first", "second")) {
-            ServerProcess server = payara(name, READ_COMMITTED.formatted(committed.name()));
+        ServerProcess second = payara("second");
+        for (ServerProcess server : List.of(payara("first"), second)) {
             Deployment usualWar = pack("usual", usualTraffic, server.provide(usual), Libraries.core(), SUPPRESSION);
             Deployment committedWar =
                     pack("committed", committedTraffic, server.provide(committed), Libraries.core(), "");
@@ -67,9 +68,11 @@ class LocksIT {
             committedNodes.add(new Http(server.address(committedWar)));
         }
         return List.of(
-                dynamicContainer("REPEATABLE READ", new LockRecipes(usualTraffic, usualNodes).casesAtRepeatableRead()),
                 dynamicContainer(
-                        "READ COMMITTED", new LockRecipes(committedTraffic, committedNodes).casesAtReadCommitted()));
+                        "REPEATABLE READ", new LockRecipes(usualTraffic, usualNodes, second).casesAtRepeatableRead()),
+                dynamicContainer(
+                        "READ COMMITTED",
+                        new LockRecipes(committedTraffic, committedNodes, second).casesAtReadCommitted()));
     }
 
     @TestFactory
@@ -78,37 +81,45 @@ class LocksIT {
         List<Deployment> wars = new ArrayList<>();
         List<DynamicContainer> cases = new ArrayList<>();
         for (boolean isXa : List.of(false, true)) {
-            Pool pool = Pool.of(TestDatabase.MARIADB, isXa, true);
-            LockTraffic traffic = opened(new LockTraffic(pool.url()));
-            Deployment war = pack(pool.name(), traffic, server.provide(pool), Libraries.core(), SUPPRESSION);
-            wars.add(war);
-            LockRecipes recipes = new LockRecipes(traffic, List.of(new Http(server.address(war))));
-            cases.add(dynamicContainer(pool.name(), recipes.casesAtRepeatableRead()));
+            Pool usual = Pool.of(TestDatabase.MARIADB, isXa, true);
+            Pool committed =
+                    Pool.of(TestDatabase.MARIADB, isXa, true).named("committed").with(READ_COMMITTED);
+            for (Pool pool : List.of(usual, committed)) {
+                boolean isUsual = pool.equals(usual);
+                LockTraffic traffic = opened(new LockTraffic(pool.url()));
+                Deployment war =
+                        pack(pool.name(), traffic, server.provide(pool), Libraries.core(), isUsual ? SUPPRESSION : "");
+                wars.add(war);
+                LockRecipes recipes = new LockRecipes(traffic, List.of(new Http(server.address(war))), server);
+                cases.add(dynamicContainer(
+                        pool.name(), isUsual ? recipes.casesAtRepeatableRead() : recipes.casesAtReadCommitted()));
+            }
         }
         server.start(Map.of(), wars);
         return cases;
     }
 
     /** Each WAR has its own copy of the library, and so is a node. */
-    @Test
-    void upgradeFromRelease18_neverSharesALock_andThenServesEveryCaller() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"1.8.0", "1.9.0"})
+    void upgrade_neverSharesALock_andThenServesEveryCaller(String release) throws Exception {
         Pool pool = Pool.of(TestDatabase.MARIADB, false, true);
         LockTraffic traffic = opened(new LockTraffic(pool.url()));
         ServerProcess server = payara("upgrade");
         String datasource = server.provide(pool);
-        Deployment old = pack("old", traffic, datasource, Libraries.of(Release.named("1.8.0")), "");
+        Deployment old = pack("old", traffic, datasource, Libraries.of(Release.named(release)), "");
         Deployment first = pack("first", traffic, datasource, Libraries.own(), "");
         Deployment second = pack("second", traffic, datasource, Libraries.own(), "");
         server.start(Map.of(), List.of(old, first, second));
 
         LockUpgrade lock = new LockUpgrade(traffic);
-        // On 1.8.0, a joined caller that has waited misses the holder's changes unless it reads with FOR UPDATE.
+        // On these releases, a joined caller can miss the holder's changes unless it reads with FOR UPDATE.
         lock.shareBetween(new Http(server.address(old)), Caller.JOINED_FOR_UPDATE, new Http(server.address(first)));
         lock.takeTurnsOn(new Http(server.address(first)), new Http(server.address(second)));
     }
 
-    private ServerProcess payara(String name, String... setup) {
-        return opened(new PayaraMicroServer("Payara locks " + name, "payara-micro", Jdk.from(17), setup));
+    private ServerProcess payara(String name) {
+        return opened(new PayaraMicroServer("Payara locks " + name, "payara-micro", Jdk.from(17)));
     }
 
     private static Deployment pack(String name, LockTraffic traffic, String datasource, Libraries jars, String setting)

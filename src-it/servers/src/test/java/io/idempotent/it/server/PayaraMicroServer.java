@@ -53,7 +53,8 @@ public final class PayaraMicroServer extends ServerProcess {
     static List<String> preparePools(ServerProcess server, List<String> setup) throws IOException {
         List<String> switches = new ArrayList<>();
         server.drivers().forEach(driver -> switches.addAll(List.of("--addlibs", driver.toString())));
-        Stream<String> pools = server.ownPools().stream().map(pool -> definition(pool, server.jndiName(pool)));
+        Stream<String> pools = server.ownPools().stream()
+                .flatMap(pool -> Stream.concat(Stream.of(definition(pool, server.jndiName(pool))), settings(pool)));
         Path commands = Files.write(
                 server.directory().resolve("postboot.txt"),
                 Stream.concat(pools, setup.stream()).toList());
@@ -72,5 +73,22 @@ public final class PayaraMicroServer extends ServerProcess {
                         pool.user(),
                         pool.url().replace(":", "\\:").replace("=", "\\="),
                         jndiName);
+    }
+
+    private static Stream<String> settings(Pool pool) {
+        return pool.options().stream()
+                .flatMap(PayaraMicroServer::attributesOf)
+                .map(attribute -> "set resources.jdbc-connection-pool." + pool.name() + "." + attribute);
+    }
+
+    private static Stream<String> attributesOf(Pool.Option option) {
+        return switch (option) {
+            case VALIDATION ->
+                Stream.of(
+                        "validation-classname=org.glassfish.api.jdbc.validation.JDBC40ConnectionValidation",
+                        "connection-validation-method=custom-validation",
+                        "is-connection-validation-required=true");
+            case READ_COMMITTED -> Stream.of("transaction-isolation-level=read-committed");
+        };
     }
 }

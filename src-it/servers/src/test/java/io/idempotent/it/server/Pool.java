@@ -10,6 +10,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 import com.mysql.cj.jdbc.MysqlDataSource;
 import com.mysql.cj.jdbc.MysqlXADataSource;
@@ -20,7 +21,19 @@ import org.postgresql.ds.PGSimpleDataSource;
 import org.postgresql.xa.PGXADataSource;
 
 /** A connection pool on a new database. The server or the application defines it. */
-public record Pool(String name, String url, boolean isXa, boolean isOfServer) {
+public record Pool(String name, String url, boolean isXa, boolean isOfServer, Set<Option> options) {
+    /** The ways in which a server's pool can differ from that server's defaults. */
+    public enum Option {
+        /** The pool replaces its connections after a restart of the database. Only Payara's pools have this option. */
+        VALIDATION,
+        /** The pool has the setting that the manual shows for Payara and WildFly. */
+        READ_COMMITTED
+    }
+
+    public Pool(String name, String url, boolean isXa, boolean isOfServer) {
+        this(name, url, isXa, isOfServer, Set.of());
+    }
+
     /** Returns the eight kinds. With {@code -Dmysqld}, MySQL takes the place of MariaDB. */
     public static List<Pool> all() {
         List<Pool> pools = new ArrayList<>();
@@ -34,8 +47,13 @@ public record Pool(String name, String url, boolean isXa, boolean isOfServer) {
     }
 
     public static Pool of(TestDatabase database, boolean isXa, boolean isOfServer) {
+        return on(database, database.newUrl(), isXa, isOfServer);
+    }
+
+    /** Returns a pool on a database that the caller has created. */
+    public static Pool on(TestDatabase database, String databaseUrl, boolean isXa, boolean isOfServer) {
         String name = database + (isXa ? "-xa" : "-local") + (isOfServer ? "-server" : "-application");
-        String url = database.isMySql() ? withPassword(database.newUrl()) : database.newUrl();
+        String url = database.isMySql() ? withPassword(databaseUrl) : databaseUrl;
         // MariaDB's driver has no DataSource without XA.
         return new Pool(
                 name.toLowerCase(Locale.ROOT),
@@ -57,7 +75,11 @@ public record Pool(String name, String url, boolean isXa, boolean isOfServer) {
     }
 
     public Pool named(String prefix) {
-        return new Pool(prefix + "-" + name, url, isXa, isOfServer);
+        return new Pool(prefix + "-" + name, url, isXa, isOfServer, options);
+    }
+
+    public Pool with(Option... chosen) {
+        return new Pool(name, url, isXa, isOfServer, Set.of(chosen));
     }
 
     public Class<?> dataSource() {

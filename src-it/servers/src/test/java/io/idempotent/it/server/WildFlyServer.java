@@ -19,6 +19,8 @@ import io.idempotent.testing.Page;
 /** WildFly's full profile, with a base directory of its own. */
 public final class WildFlyServer extends DroppingServer {
     private static final String CONFIGURATION = "standalone-full.xml";
+    private static final String READ_COMMITTED =
+            "<transaction-isolation>TRANSACTION_READ_COMMITTED</transaction-isolation>";
 
     private final String distribution;
 
@@ -78,17 +80,20 @@ public final class WildFlyServer extends DroppingServer {
                   <xa-datasource-property name="Url">%s</xa-datasource-property>
                   <driver>%s</driver>
                   <xa-datasource-class>%s</xa-datasource-class>
+                  %s
                 </xa-datasource>""" : """
                 <datasource jndi-name="%s" pool-name="%s">
                   <connection-url>%s</connection-url>
                   <driver>%s</driver>
+                  %6$s
                 </datasource>""";
         return template.formatted(
                 jndiName(pool),
                 pool.name(),
                 pool.urlInXml(),
                 pool.driver().getFileName(),
-                pool.dataSource().getName());
+                pool.dataSource().getName(),
+                pool.options().contains(Pool.Option.READ_COMMITTED) ? READ_COMMITTED : "");
     }
 
     private Path base() {

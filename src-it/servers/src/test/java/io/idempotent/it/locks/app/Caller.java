@@ -16,6 +16,8 @@ public enum Caller {
     RECEIPT,
     /** An EJB calls {@code GoodsReceipts.receive}. */
     RECEIPT_IN_EJB,
+    /** The request runs a batch, each of whose items calls {@code Articles.restock}. */
+    BATCH,
     /** An EJB locks all articles, and then does the work. */
     LOCKS_FIRST,
     /** An EJB inserts a row, locks all articles, and then does the work. */
@@ -23,5 +25,7 @@ public enum Caller {
     /** An EJB reads a row, locks all articles, and then does the work. */
     READS_FIRST,
     /** An EJB reads a row, takes locks whose check of the snapshot is suppressed, and reads with {@code FOR UPDATE}. */
-    READS_FOR_UPDATE
+    READS_FOR_UPDATE,
+    /** The request takes that unchecked lock outside a transaction. */
+    UNCHECKED_IN_OWN_TRANSACTION
 }

@@ -24,6 +24,9 @@ public class Stock {
     /** The resource that has the JNDI name of the {@code datasource}, and the URL of the test's {@code observer}. */
     public static final String SETTINGS = "stock.properties";
 
+    /** The name under which {@link #occupyConnections} visits the observer. */
+    public static final String POOL = "pool";
+
     private static final String READ = "SELECT total FROM stock WHERE article = ?";
 
     private final Properties settings = new Properties();
@@ -53,6 +56,18 @@ public class Stock {
     /** Writes without a read, and locks no row that another call needs. */
     public void writeJournal(String article) {
         update("INSERT INTO journal VALUES (?)", article);
+    }
+
+    /** Holds connections outside any transaction, for as long as the test stops the visit. */
+    public void occupyConnections(int count) throws NamingException, SQLException {
+        if (count == 0) {
+            visitObserver(POOL);
+            return;
+        }
+        Connection connection = connect();
+        try (connection) {
+            occupyConnections(count - 1);
+        }
     }
 
     private void store(String article, int total) {

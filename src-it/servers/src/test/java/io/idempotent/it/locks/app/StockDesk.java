@@ -64,7 +64,7 @@ public class StockDesk {
 
     public void readThenLockUnchecked(List<String> articles) {
         stock.read(articles.get(0));
-        articles.stream().sorted().forEach(unchecked::lock);
+        articles.stream().sorted().forEach(article -> unchecked.run(article, () -> {}));
         articles.forEach(stock::addOneForUpdate);
     }
 }

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.locks.app;
 
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -9,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
+import javax.naming.NamingException;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -19,7 +21,10 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 
+import io.idempotent.CallResult;
+import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyException;
+import io.idempotent.IdempotentOperation;
 
 /** Makes the call that a test asks for. It has no transaction. */
 @Path("stock")
@@ -39,6 +44,15 @@ public class StockResource {
     @Inject
     Recipes recipes;
 
+    @Inject
+    Stock stock;
+
+    @Inject
+    UncheckedLock unchecked;
+
+    @Inject
+    Idempotency idempotency;
+
     /** Returns the number of calls that have found their lock taken, and wait in the library. */
     @GET
     @Path("waiting")
@@ -52,6 +66,12 @@ public class StockResource {
     }
 
     @POST
+    @Path("occupy")
+    public void occupyConnections(@QueryParam("count") int count) throws NamingException, SQLException {
+        stock.occupyConnections(count);
+    }
+
+    @POST
     @Path("{caller}/{delivery}")
     public String add(
             @PathParam("caller") Caller caller,
@@ -61,15 +81,14 @@ public class StockResource {
         try {
             call(caller, delivery, articles);
             return RETURNED;
-        } catch (RuntimeException failure) {
-            LOG.log(Level.INFO, "A call of " + caller + " has failed", failure);
-            return unwrap(failure).toString();
+        } catch (Exception failure) {
+            return describe(failure);
         } finally {
             callers.remove(Thread.currentThread());
         }
     }
 
-    private void call(Caller caller, String delivery, List<String> articles) {
+    private void call(Caller caller, String delivery, List<String> articles) throws Exception {
         String article = articles.get(0);
         switch (caller) {
             case EJB_METHOD -> desk.add(article);
@@ -78,18 +97,33 @@ public class StockResource {
             case JOINED_FOR_UPDATE -> desk.lockAndAddForUpdate(article);
             case RECEIPT -> recipes.receive(delivery, article);
             case RECEIPT_IN_EJB -> desk.receive(delivery, article);
+            case BATCH -> restockEach(delivery, articles);
             case LOCKS_FIRST -> desk.lockAndAdd(articles);
             case WRITES_FIRST -> desk.writeThenLock(articles);
             case READS_FIRST -> desk.readThenLock(articles);
             case READS_FOR_UPDATE -> desk.readThenLockUnchecked(articles);
+            case UNCHECKED_IN_OWN_TRANSACTION -> unchecked.run(article, () -> stock.addOne(article));
         }
     }
 
-    /** Returns the library's exception, if the container has wrapped one. */
-    private static Throwable unwrap(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+    private void restockEach(String delivery, List<String> articles) throws Exception {
+        IdempotentOperation<Void> batch = idempotency.operation("restock-each").build();
+        List<CallResult<String>> results =
+                batch.runEach(articles, article -> batch.key(delivery, article), recipes::restock);
+        if (results.stream().anyMatch(result -> result.status() != CallResult.Status.RAN)) {
+            throw new IllegalStateException("An item has not run: " + results);
+        }
+    }
+
+    /** Unwraps the library's exception. It is not logged here, because a test checks what the library itself logs. */
+    private static String describe(Exception failure) {
+        return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
                 .filter(IdempotencyException.class::isInstance)
                 .findFirst()
-                .orElse(failure);
+                .map(Throwable::toString)
+                .orElseGet(() -> {
+                    LOG.log(Level.INFO, "A call has failed", failure);
+                    return failure.toString();
+                });
     }
 }

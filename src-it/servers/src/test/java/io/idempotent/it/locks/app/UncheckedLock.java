@@ -19,5 +19,7 @@ public class UncheckedLock {
             whenSucceeded = WhenSucceeded.RUN_AGAIN,
             whenInProgress = WhenInProgress.WAIT,
             waitLimit = "10s")
-    public void lock(String article) {}
+    public void run(String article, Runnable work) {
+        work.run();
+    }
 }
