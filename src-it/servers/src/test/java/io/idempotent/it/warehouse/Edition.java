@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.warehouse;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.idempotent.it.archive.shop.Shop;
+import io.idempotent.it.server.BuildOutputs;
+import io.idempotent.it.warehouse.app.Stock;
+import io.idempotent.testing.Page;
+import io.idempotent.testing.Release;
+import io.idempotent.testing.TestDatabase;
+import io.idempotent.testing.archive.Libraries;
+import io.idempotent.testing.archive.TestArchives;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
+
+/**
+ * One build of the warehouse, on one product of database.
+ *
+ * @param build one of this class's constants, or the version of a release
+ */
+record Edition(TestDatabase database, String build) {
+    /** The jars of this checkout. */
+    static final String CURRENT = "current";
+
+    /** The same jars, with Redis in front of the database. */
+    static final String REDIS = "redis";
+
+    /** The same jars, in an application from which each {@code @Idempotent} is removed. */
+    static final String UNANNOTATED = "unannotated";
+
+    private static final String SOURCES = "src-it/servers/src/test/java/io/idempotent/it/warehouse/app";
+
+    /** The lease is the shortest that {@code waitLimit} allows, and a purge begins every three seconds. */
+    private static final String SETTINGS = """
+            idempotent.lease=10s
+            idempotent.reconcile.interval=500ms
+            idempotent.http.allow-anonymous=true
+            idempotent.http.token.per-minute=1000000""";
+
+    /** On a busy machine, the default timeouts would take Redis out of the run. */
+    private static final String REDIS_SETTINGS = """
+            idempotent.redis.address=%s
+            idempotent.redis.timeout=10s
+            idempotent.redis.max-durable-timeout=10s""";
+
+    private static final String PERSISTENCE = """
+            <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
+              <persistence-unit name="warehouse"><jta-data-source>%s</jta-data-source></persistence-unit>
+            </persistence>""";
+
+    private static final String WEB = """
+            <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
+              <resource-ref><res-ref-name>%s</res-ref-name><lookup-name>%s</lookup-name></resource-ref>
+            </web-app>""";
+
+    /** Returns whether any fault of this edition fails the test. */
+    boolean isUnderTest() {
+        return build.equals(CURRENT) || build.equals(REDIS);
+    }
+
+    String databaseName() {
+        return database.isMySql() ? "MySQL" : database == TestDatabase.MARIADB ? "MariaDB" : "PostgreSQL";
+    }
+
+    WebArchive pack(String datasource, String redisAddress) throws IOException {
+        String redis = build.equals(REDIS) ? REDIS_SETTINGS.formatted(redisAddress) : "";
+        WebArchive war = TestArchives.war(jars(), "idempotent.datasource=" + datasource, SETTINGS, redis)
+                .addClass(Shop.class)
+                .addAsResource(new StringAsset(PERSISTENCE.formatted(datasource)), "META-INF/persistence.xml")
+                .setWebXML(new StringAsset(WEB.formatted(Stock.DATASOURCE, datasource)));
+        return build.equals(UNANNOTATED)
+                ? TestArchives.addClasses(war, compileWithoutAnnotations(), ".*\\.class")
+                : war.addPackage(Stock.class.getPackage());
+    }
+
+    private Libraries jars() {
+        return switch (build) {
+            case CURRENT, UNANNOTATED -> Libraries.own();
+            case REDIS -> Libraries.ownAndRedisson();
+            default -> Libraries.of(Release.named(build));
+        };
+    }
+
+    private static Path compileWithoutAnnotations() throws IOException {
+        Path folder = BuildOutputs.newDirectory("compiled");
+        List<Path> copies = new ArrayList<>();
+        try (Stream<Path> sources = Files.list(Release.project().resolve(SOURCES))) {
+            for (Path source : sources.toList()) {
+                String plain = Files.readString(source).replaceAll("@Idempotent\\([^)]*\\)", "");
+                copies.add(Files.writeString(folder.resolve(source.getFileName()), plain));
+            }
+        }
+        Page.compile(folder, copies);
+        return folder;
+    }
+
+    @Override
+    public String toString() {
+        return databaseName() + "-" + build;
+    }
+}

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.warehouse;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.idempotent.it.warehouse.Checker.Fault;
+import io.idempotent.it.warehouse.Run.Phase;
+import io.idempotent.it.warehouse.Run.Result;
+import io.idempotent.it.warehouse.Try.Outcome;
+import io.idempotent.it.warehouse.app.Kind;
+import io.idempotent.testing.Eventually;
+import io.idempotent.testing.TestDatabase;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.parallel.Isolated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+/**
+ * Runs the warehouse on two Payara nodes, first in calm and then through crashes. All seeds and editions share one
+ * start of the cluster. {@code docs/internals/evidence.md} explains the system properties.
+ */
+@Tag("long")
+@Isolated("The report compares times")
+class WarehouseIT {
+    /** This release loses updates on MySQL and MariaDB, so it shows that the traffic can find them. */
+    private static final String LOSING_RELEASE = "1.9.0";
+
+    private static final int SEEDS_TO_FIND_A_LOSS = 10;
+    private static final int WARM_UP_STEPS = 60;
+    private static final int MIN_STEPS = 250;
+    private static final int STEPS_BETWEEN_CRASHES = 80;
+    private static final Path REPORTS = Path.of("target/warehouse");
+
+    private final List<Long> seeds = read("seeds", "1").map(Long::valueOf).toList();
+    private final Duration length = Duration.ofSeconds(Long.getLong("warehouse.seconds", 15));
+    private final List<Edition> editions = Stream.concat(
+                    read("mariadb", "unannotated,1.9.0,current,redis")
+                            .map(build -> new Edition(TestDatabase.MARIADB, build)),
+                    read("postgresql", "1.9.0,current").map(build -> new Edition(TestDatabase.POSTGRESQL, build)))
+            .filter(edition -> edition.database().isWanted())
+            .toList();
+    private final List<Edition> underTest =
+            editions.stream().filter(Edition::isUnderTest).toList();
+    private final List<Result> results = new ArrayList<>();
+    private final Cluster cluster = new Cluster();
+
+    private static Stream<String> read(String property, String fallback) {
+        return Stream.of(System.getProperty("warehouse." + property, fallback).split(",", -1))
+                .filter(value -> !value.isEmpty());
+    }
+
+    @TestFactory
+    List<DynamicTest> warehouse() throws Exception {
+        cluster.start(editions);
+        List<DynamicTest> tests = new ArrayList<>();
+        for (Edition edition : editions) {
+            tests.add(dynamicTest(edition + " warms up", () -> warmUp(edition)));
+        }
+        for (long seed : seeds) {
+            for (Edition edition : editions) {
+                tests.add(dynamicTest(edition + ", seed " + seed, () -> runInCalm(edition, seed)));
+            }
+        }
+        for (Edition edition : editions) {
+            if (edition.build().equals(Edition.UNANNOTATED)) {
+                tests.add(dynamicTest(edition + " fails", () -> failWithoutAnnotations(edition)));
+            } else if (edition.equals(new Edition(TestDatabase.MARIADB, LOSING_RELEASE))) {
+                tests.add(dynamicTest(edition + " loses an update", () -> loseAnUpdate(edition)));
+            }
+        }
+        for (long seed : underTest.isEmpty() ? List.<Long>of() : seeds) {
+            tests.add(dynamicTest("crashes, seed " + seed, () -> runThroughCrashes(seed)));
+        }
+        return tests;
+    }
+
+    private void warmUp(Edition edition) throws Exception {
+        Run run = new Run(cluster, edition, Phase.WARM_UP, 0);
+        Traffic.awaitSteps(List.of(run.traffic()), WARM_UP_STEPS);
+        judge(List.of(finish(run)));
+    }
+
+    private void runInCalm(Edition edition, long seed) throws Exception {
+        long end = System.nanoTime() + length.toNanos();
+        Run run = new Run(cluster, edition, Phase.CALM, seed);
+        Traffic.awaitSteps(List.of(run.traffic()), MIN_STEPS);
+        Eventually.pause(Duration.ofNanos(Math.max(0, end - System.nanoTime())));
+        Result result = finish(run);
+
+        judge(List.of(result));
+        assertThat(result.deliveries())
+                .as("The acknowledged requests of %s", result)
+                .filteredOn(delivery -> delivery.last().isAcknowledged())
+                .map(Delivery::kind)
+                .contains(Kind.values());
+        if (edition.build().equals(Edition.REDIS)) {
+            assertThat(cluster.hasRecordsInRedis()).as("Redis is in use").isTrue();
+        }
+    }
+
+    /** The editions share the crashes, because a node takes long to start. */
+    private void runThroughCrashes(long seed) throws Exception {
+        cluster.restoreNode(underTest);
+        List<Run> runs = new ArrayList<>();
+        for (Edition edition : underTest) {
+            runs.add(new Run(cluster, edition, Phase.CRASH, seed));
+        }
+        List<Traffic> traffic = runs.stream().map(Run::traffic).toList();
+        Traffic.awaitSteps(traffic, STEPS_BETWEEN_CRASHES);
+        cluster.killNode();
+        Traffic.awaitSteps(traffic, STEPS_BETWEEN_CRASHES);
+        cluster.crashDatabases();
+        Traffic.awaitSteps(traffic, STEPS_BETWEEN_CRASHES);
+
+        List<Result> ended = new ArrayList<>();
+        for (Run run : runs) {
+            ended.add(finish(run));
+        }
+        judge(ended);
+        assertThat(ended)
+                .as("The crashes have hit each edition's calls")
+                .allMatch(result -> result.tries().stream().anyMatch(one -> one.outcome() == Outcome.FAILED));
+    }
+
+    private void failWithoutAnnotations(Edition edition) {
+        assertThat(faultsOf(edition))
+                .contains(Fault.APPLIED_TWICE, Fault.UNEQUAL_REPLAY, Fault.OVERLAP, Fault.LOST_UPDATE);
+    }
+
+    /** A lost update needs a race, so further seeds follow if the chosen ones have found none. */
+    private void loseAnUpdate(Edition edition) throws Exception {
+        for (int i = 1; i <= SEEDS_TO_FIND_A_LOSS && !faultsOf(edition).contains(Fault.LOST_UPDATE); i++) {
+            runInCalm(edition, Collections.max(seeds) + i);
+        }
+        assertThat(faultsOf(edition)).contains(Fault.LOST_UPDATE);
+    }
+
+    private List<Fault> faultsOf(Edition edition) {
+        return results.stream()
+                .filter(result -> result.edition().equals(edition))
+                .flatMap(result -> result.faults().stream())
+                .toList();
+    }
+
+    /** Checks a run, and writes its findings, all its tries, and the report so far. */
+    private Result finish(Run run) throws Exception {
+        Result result = run.stopAndCheck();
+        results.add(result);
+        String tries = result.tries().stream().map(Try::toString).collect(Collectors.joining("\n"));
+        Files.createDirectories(REPORTS);
+        String file = "%s-%d-%s.txt".formatted(result.edition(), result.seed(), result.phase());
+        Files.writeString(REPORTS.resolve(file), result.describeFindings() + "\n\n" + tries);
+        Files.writeString(REPORTS.resolve("report.md"), Report.of(results));
+        return result;
+    }
+
+    private static void judge(List<Result> ended) {
+        assertThat(ended)
+                .filteredOn(result ->
+                        result.edition().isUnderTest() && !result.findings().isEmpty())
+                .map(Result::describeFindings)
+                .isEmpty();
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        cluster.close();
+    }
+}
