@@ -85,7 +85,8 @@ public enum Refusal {
             401,
             0,
             "Idempotency keys are scoped to the caller, who is not authenticated; nothing was done. Authenticate and"
-                    + " retry. An API without authentication sets idempotent.http.allow-anonymous, and does not"
+                    + " retry. An application that authenticates its users itself names them in a PrincipalResolver"
+                    + " bean. Only an API without authentication sets idempotent.http.allow-anonymous, and does not"
                     + " use includePrincipal."),
     /** The caller is not authorized to see the stored response. */
     NOT_ALLOWED(403, 0, "The response to this request may not be replayed to this caller."),

@@ -2,19 +2,17 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs;
 
-import java.util.Optional;
-
 import jakarta.annotation.Priority;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.core.FeatureContext;
-import jakarta.ws.rs.core.SecurityContext;
 
 import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.jaxrs.internal.caller.Sender;
 import io.idempotent.jaxrs.internal.replay.ResponsePipeline;
 
 /**
- * Passes the request's {@link SecurityContext} to the idempotent calls that have {@code includePrincipal}. Every resource
+ * Passes the request's {@link Sender} to the idempotent calls that have {@code includePrincipal}. Every resource
  * method gets this filter, because any of them may call such a bean. It runs after the application's filters, and before
  * the filters that can move a request to another thread.
  */
@@ -35,7 +33,6 @@ final class CallerFilter implements ContainerRequestFilter {
     @Override
     public void filter(ContainerRequestContext request) {
         // The principal is read only on demand, because a server may authenticate lazily, and block for that.
-        Optional<SecurityContext> security = Optional.ofNullable(request.getSecurityContext());
-        bridge.identifyCaller(() -> security.map(SecurityContext::getUserPrincipal));
+        bridge.identifyCaller(Sender.of(request)::principal);
     }
 }

@@ -17,6 +17,7 @@ import jakarta.ws.rs.ext.Provider;
 import jakarta.ws.rs.ext.Providers;
 
 import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.jaxrs.internal.platform.LazyAuthentication;
 import io.idempotent.jaxrs.internal.platform.Resteasy;
 import io.idempotent.jaxrs.internal.platform.TransactionMappers;
 import io.idempotent.jaxrs.internal.platform.WildFlyJson;
@@ -73,6 +74,9 @@ public class IdempotencyFeature implements DynamicFeature {
                 Resteasy.providers(context, providers).ifPresent(found -> WildFlyJson.warnIfSwitched(found, bridge));
             }
         });
+        if (TokenResource.class.isAssignableFrom(resource.type())) {
+            LazyAuthenticationFilter.register(context);
+        }
         BrowserClientFilters.register(resource, context);
         EventLoopFilters.register(resource, context);
         RunningRequestFilter.register(resource, context);
@@ -84,6 +88,7 @@ public class IdempotencyFeature implements DynamicFeature {
             check.warnIfAnnotated();
             if (Binding.find(resource.method(), resource.type()).isPresent()) {
                 new SharedResponseCheck(resource, bridge()).atDeployment();
+                LazyAuthenticationFilter.register(context);
                 context.register(new ArgumentKeyFilter(registerPipeline(resource, context)));
             }
         }
@@ -99,6 +104,7 @@ public class IdempotencyFeature implements DynamicFeature {
     }
 
     private ResponsePipeline registerPipeline(Resource resource, FeatureContext context) {
+        LazyAuthentication.checkNames();
         // Some runtimes create a feature for each resource method, but a provider is analyzed and reported only once.
         Classifier shared = bridge().shared(Classifier.class, () -> new Classifier(bridge()));
         ResponsePipeline pipeline = new ResponsePipeline(

@@ -20,6 +20,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.jaxrs.internal.caller.Sender;
 import io.idempotent.jaxrs.internal.problem.ProblemDocument;
 import io.idempotent.jaxrs.internal.token.Tokens;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,7 @@ public class TokenResource {
         if (headers.getHeaderString("Origin") != null && headers.getHeaderString("X-Requested-With") == null) {
             throw IdempotencyException.of(Refusal.FOREIGN_PAGE, NAME);
         }
-        Optional<Principal> authenticated = Optional.ofNullable(security).map(SecurityContext::getUserPrincipal);
+        Optional<Principal> authenticated = Sender.of(security).principal();
         Optional<String> named = Optional.ofNullable(operation).filter(name -> !name.isBlank());
         String caller = CDI.current().select(Bridge.class).get().sender(named.orElse(NAME), authenticated);
         Tokens tokens = CDI.current().select(Tokens.class).get();

@@ -31,11 +31,12 @@ class HttpRemediesTest extends RemediesContract {
             settings.keySet().forEach(System::clearProperty);
             throw rejected;
         }
+        String loginHeader = settings.getOrDefault("tests.login-header", TestLogin.HEADER);
         return new Deployment() {
             @Override
             public String call(Program program, Class<?> desk, String id) throws Exception {
                 HttpRequest.Builder request = server.request(program.name() + "/" + id)
-                        .header(TestLogin.HEADER, "ann")
+                        .header(loginHeader, "ann")
                         .header("Idempotency-Key", id)
                         .header("Content-Type", "text/plain")
                         .POST(HttpRequest.BodyPublishers.ofString(id));

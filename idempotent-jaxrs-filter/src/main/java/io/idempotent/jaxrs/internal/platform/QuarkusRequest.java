@@ -3,6 +3,7 @@
 package io.idempotent.jaxrs.internal.platform;
 
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 import jakarta.ws.rs.container.ContainerRequestContext;
@@ -28,6 +29,13 @@ final class QuarkusRequest {
     void continueOn(Executor executor) {
         context.suspend();
         context.resume(executor);
+    }
+
+    /** Makes the request continue on its event loop when the stage has completed, even if it has failed. */
+    void continueAfter(CompletionStage<?> stage) {
+        Executor eventLoop = context.getContextExecutor();
+        context.suspend();
+        stage.whenComplete((result, failure) -> context.resume(eventLoop));
     }
 
     void runThenResumeOnEventLoop(EventLoopRequest.Filtering filter) {

@@ -10,6 +10,7 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.core.SecurityContext;
 
 import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.jaxrs.internal.caller.Sender;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +30,11 @@ public final class Operators {
     public static String require(@Nullable SecurityContext caller) {
         Bridge bridge = CDI.current().select(Bridge.class).get();
         Optional<String> role = bridge.settings().operatorsRole();
-        if (role.isEmpty() || caller == null || !caller.isUserInRole(role.get())) {
+        Sender sender = Sender.of(caller);
+        if (role.isEmpty() || !sender.isInRole(role.get())) {
             throw new NotFoundException();
         }
-        return Optional.ofNullable(caller.getUserPrincipal())
+        return sender.principal()
                 .map(Principal::getName)
                 .filter(name -> !name.isBlank())
                 .orElseThrow(NotFoundException::new);

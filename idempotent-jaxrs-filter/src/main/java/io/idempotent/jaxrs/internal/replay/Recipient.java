@@ -55,10 +55,6 @@ record Recipient(String principal, String client, String exact) {
         request.setProperty(ARRIVED_HEADERS, new TreeMap<>(ResponsePath.headersOf(request)));
     }
 
-    static Optional<Principal> userOf(ContainerRequestContext request) {
-        return Optional.ofNullable(request.getSecurityContext().getUserPrincipal());
-    }
-
     static Recipient of(
             ContainerRequestContext request,
             Supplier<Optional<Principal>> user,
@@ -100,16 +96,6 @@ record Recipient(String principal, String client, String exact) {
         return request.getProperty(CLIENT_CERTIFICATES) instanceof Certificate[] chain && chain.length > 0
                 ? HexFormat.of().formatHex(chain[0].getPublicKey().getEncoded())
                 : "";
-    }
-
-    /** Returns the name of the container's user, or "" if there is none. */
-    static String readUserName(ContainerRequestContext request) {
-        try {
-            return userOf(request).map(Principal::getName).orElse("");
-        } catch (RuntimeException anonymous) {
-            // An application's SecurityContext may throw for a guest.
-            return "";
-        }
     }
 
     /**

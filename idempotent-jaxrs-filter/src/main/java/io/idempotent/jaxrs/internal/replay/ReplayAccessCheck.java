@@ -11,10 +11,10 @@ import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.inject.Instance;
 import jakarta.ws.rs.container.ContainerRequestContext;
-import jakarta.ws.rs.core.SecurityContext;
 
 import io.idempotent.internal.bridge.BeanChoice;
 import io.idempotent.jaxrs.ReplayAuthorizer;
+import io.idempotent.jaxrs.internal.caller.Sender;
 import io.idempotent.jaxrs.internal.platform.Quarkus;
 
 /**
@@ -50,7 +50,7 @@ final class ReplayAccessCheck {
         boolean annotationsAllow = resource.securedBy()
                 .filter(ReplayAccessCheck::isDecided)
                 .findFirst()
-                .map(place -> isAllowed(place, request.getSecurityContext()))
+                .map(place -> isAllowed(place, Sender.of(request)))
                 .orElse(true);
         if (!annotationsAllow) {
             return false;
@@ -67,20 +67,12 @@ final class ReplayAccessCheck {
                 || Arrays.stream(place.getAnnotations()).anyMatch(own -> Quarkus.requiresAuthentication(own));
     }
 
-    private static boolean isAllowed(AnnotatedElement place, SecurityContext caller) {
+    private static boolean isAllowed(AnnotatedElement place, Sender sender) {
         RolesAllowed roles = place.getAnnotation(RolesAllowed.class);
         return !place.isAnnotationPresent(DenyAll.class)
                 && (roles == null
                         || Arrays.stream(roles.value())
                                 .flatMap(value -> Quarkus.roles(value))
-                                .anyMatch(role -> isIn(role, caller)));
-    }
-
-    /**
-     * Returns whether the caller has a role. Every authenticated caller has the role {@code **}, but not every runtime
-     * reports that.
-     */
-    private static boolean isIn(String role, SecurityContext caller) {
-        return role.equals("**") ? caller.getUserPrincipal() != null : caller.isUserInRole(role);
+                                .anyMatch(sender::hasRole));
     }
 }

@@ -11,6 +11,7 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.MediaType;
 
 import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.jaxrs.internal.caller.Sender;
 import io.idempotent.jaxrs.internal.platform.DirectWriters;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Keys;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Retries;
@@ -68,14 +69,14 @@ final class RequestFacts {
         } else if (policy.sharesKeys()
                 && policy.retries() != Retries.IDENTICAL
                 && pipeline.resource().isAsynchronous()) {
-            // A user must never be taken for an anonymous caller, whose response other anonymous callers may get. This
-            // thread can be an event loop that does not know the user yet, so an anonymous caller is looked up again.
+            // A user must never be taken for an anonymous caller, whose response other anonymous callers may get. The
+            // application may name the user only later, in an interceptor, so an anonymous caller is looked up again.
             Recipient early = identify();
             this.recipient = early.isGuest() ? null : early;
         }
         this.draftRecipient = endpoint.allowsResultDraft() ? prepareDraftRecipient() : Optional::empty;
         boolean mayBindCredentials = policy.keys() != Keys.OF_CALLER && !policy.storesResults() && needsResolver();
-        this.userName = mayBindCredentials ? Recipient.readUserName(request) : "";
+        this.userName = mayBindCredentials ? Sender.of(request).principalName() : "";
     }
 
     /**
@@ -87,7 +88,7 @@ final class RequestFacts {
             return () -> Optional.ofNullable(recipient);
         }
         try {
-            Optional<Principal> user = Recipient.userOf(request);
+            Optional<Principal> user = Sender.of(request).principal();
             return () -> Optional.of(identify(() -> user));
         } catch (RuntimeException unknown) {
             return Optional::empty;
@@ -95,7 +96,7 @@ final class RequestFacts {
     }
 
     private Recipient identify() {
-        return identify(() -> Recipient.userOf(request));
+        return identify(() -> Sender.of(request).principal());
     }
 
     private Recipient identify(Supplier<Optional<Principal>> user) {

@@ -17,6 +17,7 @@ import io.idempotent.internal.bridge.Bridge;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.jaxrs.ReplayAuthorizer;
+import io.idempotent.jaxrs.internal.caller.Sender;
 import io.idempotent.jaxrs.internal.platform.Quarkus;
 import io.idempotent.spi.Binding;
 
@@ -56,16 +57,8 @@ public final class SharedResponseCheck {
      * The check at deployment misses authentication that a filter, web.xml or the server's configuration requires.
      */
     public void atReplay(ContainerRequestContext request) {
-        if (!isChecked.get() && isAuthenticated(request) && isChecked.compareAndSet(false, true)) {
+        if (!isChecked.get() && Sender.of(request).isAuthenticated() && isChecked.compareAndSet(false, true)) {
             warnIfShared();
-        }
-    }
-
-    private static boolean isAuthenticated(ContainerRequestContext request) {
-        try {
-            return request.getSecurityContext().getUserPrincipal() != null;
-        } catch (RuntimeException unknownOnThisThread) {
-            return false;
         }
     }
 

@@ -13,13 +13,15 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.SecurityContext;
 
+import io.idempotent.AnonymousCallerException;
 import io.idempotent.IdempotencyException;
 import io.idempotent.KeyType;
 import io.idempotent.Refusal;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.support.settings.Message;
+import io.idempotent.jaxrs.internal.caller.Sender;
 import io.idempotent.jaxrs.internal.platform.BodyTooLargeException;
 import io.idempotent.jaxrs.internal.replay.Resource;
 import io.idempotent.jaxrs.internal.token.Tokens;
@@ -81,7 +83,7 @@ public class RequestReader {
         }
         KeyHeader keyHeader = new KeyHeader(header, operation.name());
         String key = source.needsQuotes() ? keyHeader.quotedKey(lines) : keyHeader.key(lines);
-        String sender = identifySender(request, operation);
+        String sender = identifySender(request, resource, operation);
         Optional<Tokens.Usable> token = verifyIfToken(key, sender, operation);
         try {
             SpooledBody body = readBody(request, resource, operation);
@@ -103,10 +105,37 @@ public class RequestReader {
         }
     }
 
-    private String identifySender(ContainerRequestContext request, KeyedOperation operation) {
-        Optional<Principal> authenticated =
-                Optional.ofNullable(request.getSecurityContext()).map(SecurityContext::getUserPrincipal);
-        return bridge.orElseThrow().sender(operation.name(), authenticated);
+    /** Returns the name that owns the request's key, which is "" for an anonymous sender. */
+    private String identifySender(ContainerRequestContext request, Resource resource, KeyedOperation operation) {
+        Optional<Principal> authenticated = Sender.of(request).principal();
+        String name;
+        try {
+            name = bridge.orElseThrow().sender(operation.name(), authenticated);
+        } catch (AnonymousCallerException rejected) {
+            warnOfUnrecognizedCredentials(request, resource);
+            throw rejected;
+        }
+        if (name.isEmpty()) {
+            warnOfUnrecognizedCredentials(request, resource);
+        }
+        return name;
+    }
+
+    /**
+     * Warns if an anonymous sender has credentials, because the application may recognize a user whom the library does
+     * not. The request cannot be rejected for that, since a webhook's token or an expired one identifies no user.
+     */
+    private void warnOfUnrecognizedCredentials(ContainerRequestContext request, Resource resource) {
+        if (request.getHeaderString(HttpHeaders.AUTHORIZATION) != null) {
+            bridge.orElseThrow()
+                    .warn(
+                            Message.CREDENTIALS_WITHOUT_PRINCIPAL,
+                            resource.method(),
+                            "a request has an Authorization header, but no principal. If the header identifies a user,"
+                                    + " return that user from a PrincipalResolver bean when no retry is pending. Until"
+                                    + " then such users get 401, or, with anonymous access, share their keys with all"
+                                    + " guests, so that one user can get another's response");
+        }
     }
 
     private Optional<Tokens.Usable> verifyIfToken(String key, String sender, KeyedOperation operation) {

@@ -14,6 +14,7 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.jaxrs.internal.caller.Sender;
 import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Audience;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +48,8 @@ class RecipientTest {
     }
 
     private static Recipient recipient(ContainerRequestContext request, Bridge bridge) {
-        return Recipient.of(request, () -> Recipient.userOf(request), ResponsePath.headersOf(request), "order", bridge);
+        return Recipient.of(
+                request, () -> Sender.of(request).principal(), ResponsePath.headersOf(request), "order", bridge);
     }
 
     private static List<Audience> sharedBy(Recipient first, Recipient second) {

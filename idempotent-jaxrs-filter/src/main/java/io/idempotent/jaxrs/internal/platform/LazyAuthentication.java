@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.jaxrs.internal.platform;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.spi.CDI;
+import jakarta.ws.rs.container.ContainerRequestContext;
+
+import io.idempotent.internal.bridge.ProductNames;
+
+/**
+ * Makes Quarkus authenticate the current request. With {@code quarkus.http.auth.proactive=false}, the
+ * {@code SecurityContext} has no principal until something asks for the request's identity. Quarkus remembers the
+ * result, so a request is authenticated only once, and asking costs nothing with proactive authentication.
+ *
+ * <p>A failed authentication is ignored here, and the sender stays a guest. A webhook may carry a token that only its
+ * method can verify. A method that does ask for the identity gets the remembered failure from Quarkus.
+ */
+@Workaround(product = "Quarkus REST, RESTEasy Classic on Quarkus", versions = "3.33", test = "LoginsIT#quarkusLazy")
+public final class LazyAuthentication {
+    /**
+     * The name of the bean that holds the request's identity. CDI's {@code Principal} would not do, because an
+     * application can replace it, and because its producer for OIDC throws for an opaque token.
+     */
+    private static final String ASSOCIATION = "io.quarkus.security.identity.CurrentIdentityAssociation";
+
+    private static final Optional<Class<?>> ASSOCIATION_TYPE = Reflection.type(ASSOCIATION, LazyAuthentication.class);
+
+    private LazyAuthentication() {}
+
+    /** Returns whether the runtime is one that can authenticate lazily. */
+    public static boolean isPossible() {
+        return ASSOCIATION_TYPE.isPresent();
+    }
+
+    /** Warns if the runtime is a version of Quarkus that lacks a name which this class needs. */
+    public static void checkNames() {
+        new ProductNames("Quarkus", "with lazy authentication, users count as anonymous, and can share their keys")
+                .expect(
+                        LazyAuthentication.class.getClassLoader(),
+                        "io.quarkus.security.identity.SecurityIdentity",
+                        List.of(ASSOCIATION + "#getIdentity", ASSOCIATION + "#getDeferredIdentity"));
+    }
+
+    /** Waits until the request is authenticated. On an event loop, Quarkus refuses to wait, and nothing happens. */
+    public static void complete() {
+        try {
+            findAssociation().ifPresent(association -> call(association, "getIdentity"));
+        } catch (RuntimeException rejectedOrOnEventLoop) {
+            // The sender stays a guest.
+        }
+    }
+
+    /**
+     * Authenticates the request before its next filter runs. On an event loop, the request is suspended meanwhile, so
+     * that no thread waits.
+     */
+    public static void completeBeforeNextFilter(ContainerRequestContext request) {
+        if (EventLoopRequest.isOnEventLoop(request)) {
+            findAssociation()
+                    .map(LazyAuthentication::begin)
+                    .filter(authentication -> !authentication.isDone())
+                    .ifPresent(authentication -> new QuarkusRequest(request).continueAfter(authentication));
+        } else {
+            complete();
+        }
+    }
+
+    private static CompletableFuture<?> begin(Object association) {
+        try {
+            Object uni = call(association, "getDeferredIdentity");
+            return (CompletableFuture<?>) call(uni, "subscribeAsCompletionStage");
+        } catch (RuntimeException rejected) {
+            return CompletableFuture.failedFuture(rejected);
+        }
+    }
+
+    /** Returns empty if the application has no security extension. */
+    private static Optional<Object> findAssociation() {
+        return ASSOCIATION_TYPE
+                .<Instance<?>>map(type -> CDI.current().select(type))
+                .filter(Instance::isResolvable)
+                .map(Instance::get);
+    }
+
+    private static Object call(Object target, String method) {
+        return Runtimes.read(target, List.of(method)).orElseThrow();
+    }
+}
