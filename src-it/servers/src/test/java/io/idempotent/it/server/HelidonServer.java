@@ -22,11 +22,19 @@ import io.idempotent.testing.Jdk;
 public final class HelidonServer extends ServerProcess {
     private static final String LIBRARIES = "helidon/target/libraries";
     private static final Map<String, Path> JARS = new ConcurrentHashMap<>();
+    private static final String SCENARIOS = "helidon";
 
+    private final String module;
     private final List<Path> further;
 
     public HelidonServer(String name, Optional<Jdk> jdk, Path... further) {
+        this(name, jdk, SCENARIOS, further);
+    }
+
+    /** Runs the application of another module of {@code src-it}. */
+    public HelidonServer(String name, Optional<Jdk> jdk, String module, Path... further) {
         super(name, BuildOutputs.versionIn(LIBRARIES, "helidon-microprofile-core-"), jdk);
+        this.module = module;
         this.further = List.of(further);
     }
 
@@ -37,7 +45,9 @@ public final class HelidonServer extends ServerProcess {
 
     @Override
     Optional<ClassArchive> classArchive() {
-        return further.isEmpty() ? Optional.of(ClassArchive.of("helidon", jdk().home())) : Optional.empty();
+        return module.equals(SCENARIOS) && further.isEmpty()
+                ? Optional.of(ClassArchive.of("helidon", jdk().home()))
+                : Optional.empty();
     }
 
     @Override
@@ -64,8 +74,10 @@ public final class HelidonServer extends ServerProcess {
     }
 
     private String classPath() throws IOException {
-        try (Stream<Path> libraries = Files.list(BuildOutputs.program(LIBRARIES))) {
-            Stream<Path> own = Stream.of("classes", "index").map(HelidonServer::packed);
+        try (Stream<Path> libraries = Files.list(BuildOutputs.program(module + "/target/libraries"))) {
+            Stream<Path> own = module.equals(SCENARIOS)
+                    ? Stream.of("classes", "index").map(HelidonServer::packed)
+                    : Stream.of(BuildOutputs.program(module + "/target/classes"));
             return Stream.of(own, libraries.sorted(), further.stream())
                     .flatMap(jars -> jars)
                     .map(Path::toString)

@@ -23,11 +23,18 @@ public final class WildFlyServer extends DroppingServer {
             "<transaction-isolation>TRANSACTION_READ_COMMITTED</transaction-isolation>";
 
     private final String distribution;
+    private boolean hasJakartaSecurity;
 
     /** The distribution is {@code wildfly} or {@code wildfly-preview}. */
     public WildFlyServer(String name, String distribution, Optional<Jdk> jdk) {
         super(name, BuildOutputs.version("wildfly"), jdk);
         this.distribution = distribution;
+    }
+
+    /** Lets an application's identity store authenticate users whom the server's own realm does not know. */
+    public WildFlyServer withJakartaSecurity() {
+        hasJakartaSecurity = true;
+        return this;
     }
 
     @Override
@@ -108,6 +115,13 @@ public final class WildFlyServer extends DroppingServer {
         // WildFly Preview has no embedded broker.
         if (Files.readString(configuration).contains("<address-setting ")) {
             replace(configuration, "<address-setting ", documentedRedelivery() + "<address-setting ");
+        }
+        if (hasJakartaSecurity) {
+            // The first of these elements belongs to the EJB container, which has no such attribute.
+            String domain = "(?s)(urn:jboss:domain:undertow.*?<application-security-domain name=\"other\")";
+            Files.writeString(
+                    configuration,
+                    Files.readString(configuration).replaceFirst(domain, "$1 integrated-jaspi=\"false\""));
         }
         replace(configuration, "port=\"3528\"", "port=\"" + Loopback.freePort() + '"');
         replace(configuration, "scan-interval=\"5000\"", "scan-interval=\"500\"");

@@ -1,0 +1,266 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.it.logins;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import io.idempotent.it.logins.Client.Reply;
+import io.idempotent.it.scenarios.logins.Account;
+import io.idempotent.it.scenarios.logins.InvoiceResource;
+import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.HelidonServer;
+import io.idempotent.it.server.OpenLibertyServer;
+import io.idempotent.it.server.QuarkusServer;
+import io.idempotent.it.server.ServerProcess;
+import io.idempotent.it.server.WildFlyServer;
+import io.idempotent.testing.Jdk;
+import io.idempotent.testing.Loopback;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+/** Each user has keys of their own. Every runtime runs the {@link LoginCases} of each login that it supports. */
+@Tag("slow")
+class LoginsIT {
+    static final String READY = "api/orders";
+
+    private static final Deployment AT_ROOT = new Deployment("", Path.of(""), READY);
+
+    private IdentityProvider provider;
+
+    @BeforeEach
+    void startProvider() throws GeneralSecurityException, IOException {
+        provider = new IdentityProvider();
+    }
+
+    @AfterEach
+    void stopProvider() {
+        provider.close();
+    }
+
+    @Test
+    void wildFly() {
+        testWars(new WildFlyServer("WildFly logins", "wildfly", Jdk.from(17)).withJakartaSecurity());
+    }
+
+    /** On Open Liberty, one application with Jakarta Security turns JWTs off for all others. */
+    @Test
+    void openLibertyWithBasic() {
+        Deployment basic = LoginWars.withBasic(settings());
+        try (ServerProcess server = new OpenLibertyServer("Liberty Basic logins", Jdk.from(17))) {
+            server.start(Map.of(), List.of(basic));
+            assertLogins(server, Map.of(Login.BASIC, basic, Login.OWN_FILTER, basic));
+        }
+    }
+
+    @Test
+    void helidon() {
+        Deployment basic = new Deployment("basic", Path.of(""), READY);
+        Deployment jwt = new Deployment("bearer", Path.of(""), READY);
+        try (ServerProcess server = new HelidonServer("Helidon MP logins", Jdk.from(21), "helidon-logins")) {
+            server.start(asEnvironment(settings()), List.of(basic, jwt));
+            assertLogins(
+                    server,
+                    Map.of(Login.BASIC, basic, Login.JWT, jwt, Login.OWN_FILTER, jwt),
+                    ServerRule.ROLES_NEED_SERVERS_LOGIN);
+        }
+    }
+
+    @Test
+    void quarkusProactive() {
+        try (ServerProcess server = quarkus("logins")) {
+            server.start(quarkusEnvironment("jdbc:h2:mem:shop"), List.of(AT_ROOT));
+            assertLogins(server, atRoot(Login.BASIC, Login.JWT, Login.OWN_FILTER));
+        }
+    }
+
+    @Test
+    void quarkusLazy() {
+        try (ServerProcess server = quarkus("logins-lazy")) {
+            server.start(quarkusEnvironment("jdbc:h2:mem:shop"), List.of(AT_ROOT));
+            URI application = server.address(AT_ROOT);
+            assertAll(
+                    () -> assertAll(Stream.of(Login.values())
+                            .flatMap(login -> new LoginCases(login, application, provider).onEventLoop())),
+                    () -> assertLogins(server, atRoot(Login.values())),
+                    () -> assertWebhooksWork(server, "loop/header", "loop/webhook"),
+                    () -> assertWebhooksWork(server, "guests/webhook/header", "guests/webhook/argument"),
+                    () -> assertUnknownCredentialsAreReported(server));
+        }
+    }
+
+    @Test
+    void quarkusLazyWithResteasyClassic() {
+        try (ServerProcess server = quarkus("logins-classic")) {
+            server.start(quarkusEnvironment("jdbc:h2:mem:shop"), List.of(AT_ROOT));
+            assertAll(
+                    () -> assertLogins(server, atRoot(Login.BASIC, Login.JWT, Login.OWN_FILTER)),
+                    () -> assertWebhooksWork(server, "guests/webhook/header", "guests/webhook/argument"),
+                    () -> assertUnknownCredentialsAreReported(server));
+        }
+    }
+
+    /**
+     * Release 1.9.0 has stored the records of lazily authenticated users under the guests' keys. So the upgrade must wait
+     * until no retry is pending, unless the method's annotation has made Quarkus authenticate.
+     */
+    @Test
+    void quarkusLazyUpgrade(@TempDir Path directory) {
+        Map<String, String> environment = quarkusEnvironment("jdbc:h2:" + directory.resolve("shop") + ";WRITE_DELAY=0");
+        String open = "orders/unannotated/header";
+        String secured = "orders/roles-allowed/header";
+        Reply pending;
+        Reply pendingOfSecured;
+        try (ServerProcess released = quarkus("logins-released")) {
+            released.start(environment, List.of(AT_ROOT));
+            Client ann = user(released, Account.ANN);
+            Reply finished = ann.post(open, "finished");
+            assertThat(ann.post(open, "finished"))
+                    .as("a retry that the upgrade waits for")
+                    .isEqualTo(replayOf(finished));
+            assertThat(user(released, Account.BOB).post(open, "finished"))
+                    .as("the fault of 1.9.0")
+                    .isEqualTo(replayOf(finished));
+            pending = ann.post(open, "pending");
+            pendingOfSecured = ann.post(secured, "pending");
+        }
+        try (ServerProcess upgraded = quarkus("logins-lazy")) {
+            upgraded.start(environment, List.of(AT_ROOT));
+            Client ann = user(upgraded, Account.ANN);
+            Reply later = ann.post(open, "later");
+            assertThat(ann.post(open, "later")).isEqualTo(replayOf(later));
+            assertThat(ann.post(secured, "pending")).isEqualTo(replayOf(pendingOfSecured));
+            assertThat(ann.post(open, "pending"))
+                    .as("a retry that the upgrade has not waited for")
+                    .matches(again -> again.status() == 200 && !again.body().equals(pending.body()), "runs again");
+            assertThat(Client.guest(upgraded.address(AT_ROOT)).post(open, "pending"))
+                    .as("a record of 1.9.0 stays a guest's until it expires")
+                    .isEqualTo(replayOf(pending));
+        }
+    }
+
+    private void testWars(ServerProcess server, ServerRule... rules) {
+        Deployment basic = LoginWars.withBasic(settings());
+        Deployment jwt = LoginWars.withJwt(settings());
+        try (server) {
+            server.start(Map.of(), List.of(basic, jwt));
+            assertLogins(server, Map.of(Login.BASIC, basic, Login.JWT, jwt, Login.OWN_FILTER, jwt), rules);
+        }
+    }
+
+    private void assertLogins(ServerProcess server, Map<Login, Deployment> logins, ServerRule... rules) {
+        Map<Login, LoginCases> cases = new TreeMap<>();
+        logins.forEach((login, deployment) ->
+                cases.put(login, new LoginCases(login, server.address(deployment), provider, rules)));
+        assertAll(
+                () -> assertAll(cases.values().stream().flatMap(LoginCases::ofValidCredentials)),
+                () -> assertThat(logged(server, "IDEMPOTENT-881"))
+                        .as("users and guests cause no warning")
+                        .isEmpty(),
+                () -> assertThat(logged(server, "IDEMPOTENT-300"))
+                        .as("a replay to a user reveals that users share a key")
+                        .anyMatch(line -> line.contains("InvoiceResource#personal")),
+                () -> assertAll(cases.values().stream().map(LoginCases::ofInvalidCredentials)));
+    }
+
+    /** A webhook has a bearer token of its own, which Quarkus cannot verify. */
+    private static void assertWebhooksWork(ServerProcess server, String... paths) {
+        Client sender = new Client(server.address(AT_ROOT), () -> Login.bearer("secret-of-the-webhook"));
+        for (String path : paths) {
+            String key = LoginCases.newKey();
+            Reply first = sender.post(path, key);
+            assertThat(first.status()).as(path).isEqualTo(200);
+            assertThat(sender.post(path, key))
+                    .as(path)
+                    .matches(retry -> retry.status() == 200 && retry.body().equals(first.body()), "is a replay");
+        }
+    }
+
+    private static void assertUnknownCredentialsAreReported(ServerProcess server) {
+        Client stranger = new Client(server.address(AT_ROOT), () -> Login.bearer("unknown"));
+        for (int i = 0; i < 2; i++) {
+            stranger.post("guests/webhook/header", LoginCases.newKey());
+            assertThat(stranger.post("guests/rejected", LoginCases.newKey()).body())
+                    .containsSubsequence("PrincipalResolver", "allow-anonymous");
+        }
+        assertThat(logged(server, "IDEMPOTENT-881"))
+                .filteredOn(line -> line.contains("GuestResource#"))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("#receive"),
+                        line -> assertThat(line).contains("#serveUsersOnly"));
+    }
+
+    private static List<String> logged(ServerProcess server, String message) {
+        return server.log().lines().filter(line -> line.contains(message)).toList();
+    }
+
+    private static Reply replayOf(Reply first) {
+        return new Reply(200, first.body(), true);
+    }
+
+    private Client user(ServerProcess server, Account account) {
+        return new Client(server.address(AT_ROOT), () -> Login.JWT.credentials(account, provider));
+    }
+
+    private static Map<Login, Deployment> atRoot(Login... logins) {
+        Map<Login, Deployment> deployments = new HashMap<>();
+        Stream.of(logins).forEach(login -> deployments.put(login, AT_ROOT));
+        return deployments;
+    }
+
+    private static ServerProcess quarkus(String module) {
+        return new QuarkusServer("Quarkus " + module, Jdk.from(17), module);
+    }
+
+    private Map<String, String> settings() {
+        return Map.of(
+                "idempotent.schema",
+                "create",
+                "idempotent.http.allow-anonymous",
+                "true",
+                "idempotent.http.operators-role",
+                InvoiceResource.OPERATOR,
+                "mp.jwt.verify.issuer",
+                provider.issuer(),
+                "mp.jwt.verify.publickey",
+                provider.publicKey());
+    }
+
+    private Map<String, String> quarkusEnvironment(String database) {
+        Map<String, String> settings = new HashMap<>(settings());
+        // On an event loop, the token endpoint cannot read its secret from the database.
+        settings.put("idempotent.http.token.keys", "test:" + "0123456789abcdef".repeat(4));
+        settings.put("quarkus.http.host", Loopback.HOST);
+        settings.put("quarkus.datasource.jdbc.url", database + ";DB_CLOSE_DELAY=-1");
+        settings.put("quarkus.oidc.auth-server-url", provider.issuer());
+        settings.put("quarkus.oidc.client-id", "shop");
+        settings.put("quarkus.security.users.embedded.plain-text", "true");
+        for (Account account : Account.values()) {
+            settings.put("quarkus.security.users.embedded.users." + account.userName(), account.password());
+            settings.put(
+                    "quarkus.security.users.embedded.roles." + account.userName(), String.join(",", account.roles()));
+        }
+        return asEnvironment(settings);
+    }
+
+    private static Map<String, String> asEnvironment(Map<String, String> settings) {
+        Map<String, String> environment = new HashMap<>();
+        settings.forEach(
+                (name, value) -> environment.put(name.replaceAll("\\W", "_").toUpperCase(Locale.ROOT), value));
+        return environment;
+    }
+}
