@@ -138,14 +138,15 @@ function showKeys(node, record) {
   }
 }
 
-/** A running call has been in its state since it began, so it has only one of the two times. */
+/** Leaves out a time that prints like the other one, as it does for a running call and for most quick ones. */
 function facts(record, showsStart) {
   const isRunning = record.state === "running";
   const began = isRunning ? record.since : record.began;
+  const addsStart = showsStart && began && (isRunning || exactly(began) !== exactly(record.since));
   const expired = record.leaseUntil && Date.parse(record.leaseUntil) < serverNow();
   return [
     !isRunning && (record.state === "in-doubt" ? "in doubt since " : "since ") + exactly(record.since),
-    showsStart && began && "began " + exactly(began),
+    addsStart && "began " + exactly(began),
     record.expiresAt && "expires " + exactly(record.expiresAt),
     hasThrown(record) && "threw " + record.failure,
     record.tenant && "tenant " + record.tenant,

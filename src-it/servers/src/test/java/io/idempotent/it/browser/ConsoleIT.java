@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static io.idempotent.it.browser.Browser.Key.ENTER;
 import static io.idempotent.it.browser.Browser.Key.TAB;
@@ -186,7 +188,7 @@ class ConsoleIT extends WithBrowser {
                 .contains("could not cover everything", "order: The keys are one-time tokens")
                 .doesNotContain("No record");
         assertThat(searchByPart(key))
-                .containsSubsequence("Found 2 calls", "transfer: done", "began", "charge: done")
+                .containsSubsequence("Found 2 calls", "transfer: done", "since", "charge: done")
                 .doesNotContain(key);
 
         browser.value("document.querySelector('#calls tbody button').click()");
@@ -263,6 +265,32 @@ class ConsoleIT extends WithBrowser {
         browser.value("document.querySelector('#calls tbody button').click()");
         browser.await("document.querySelector('#decision-time').innerText.includes('began on')");
         assertThat(readText("#decision")).containsOnlyOnce("2020");
+    }
+
+    /** The page prints whole seconds, so a call that took 40 ms has two times that look equal. */
+    @ParameterizedTest
+    @CsvSource({
+        "succeeded, 12:00:05.140, false",
+        "in-doubt, 12:00:05.140, false",
+        "free, 12:00:05.100, false",
+        "succeeded, 12:00:06.000, true",
+        "in-doubt, 13:00:05.100, true"
+    })
+    void endedCall_givesItsStartOnlyIfThatIsAnotherTime(String state, String since, boolean showsStart) {
+        browser.value("""
+                (() => {
+                  const began = "2020-06-15T12:00:05.100Z";
+                  const record = { id: "a", operation: "quick", state: "%s", since: "2020-06-15T%sZ", began };
+                  const send = window.fetch;
+                  window.fetch = async (url, init) =>
+                    /search-by-part/.test(url) ? Response.json({ records: [record], gaps: [] }) : send(url, init);
+                })()""".formatted(state, since));
+
+        searchByPart("A-1");
+
+        String row = readText("#calls tbody");
+        assertThat(row).containsOnlyOnce("since");
+        assertThat(row.contains("began")).as(row).isEqualTo(showsStart);
     }
 
     @Test
