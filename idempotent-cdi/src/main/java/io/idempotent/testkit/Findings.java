@@ -15,6 +15,13 @@ final class Findings {
 
     private @Nullable Throwable cause;
 
+    /** The explanation of the tables that could not be read. They are no finding, but the call cannot pass with them. */
+    private @Nullable String unreadable;
+
+    void addUnreadable(String explanation) {
+        unreadable = explanation;
+    }
+
     void addChangeByFailure(String operation, String table) {
         texts.putIfAbsent(
                 "table " + table,
@@ -79,7 +86,11 @@ final class Findings {
 
     void throwIfAny() {
         if (!texts.isEmpty()) {
-            throw new AssertionError("The call is not safe to retry.\n- " + String.join("\n- ", texts.values()), cause);
+            String report = "The call is not safe to retry.\n- " + String.join("\n- ", texts.values());
+            throw new AssertionError(unreadable == null ? report : report + "\nBesides, " + unreadable, cause);
+        }
+        if (unreadable != null) {
+            throw new UntestableCallError(unreadable);
         }
     }
 }

@@ -142,6 +142,8 @@ final class RetryTrial {
 
     private TableChecksums readTables() throws Exception {
         FailingCommits.pause();
-        return requests.within(databases::readTables);
+        TableChecksums tables = requests.within(databases::readTables);
+        tables.explainUnreadable().ifPresent(findings::addUnreadable);
+        return tables;
     }
 }

@@ -59,6 +59,7 @@ final class TableChecksums {
 
     List<String> findChangesSince(TableChecksums earlier) {
         return checksums.keySet().stream()
+                .filter(table -> !earlier.unreadable.containsKey(table.toString()))
                 .filter(table -> !earlier.checksums.getOrDefault(table, 0L).equals(checksums.get(table)))
                 .map(Table::toString)
                 .toList();
@@ -186,13 +187,21 @@ final class TableChecksums {
         unreadable.put(name, reason);
     }
 
-    void requireAllReadable() {
-        if (!unreadable.isEmpty()) {
-            String reasons = unreadable.entrySet().stream()
-                    .map(each -> each.getKey() + " cannot be read (" + each.getValue() + "). ")
-                    .collect(Collectors.joining());
-            throw new UntestableCallError(reasons + "If the call does not write there, pass Set.of(\""
-                    + String.join("\", \"", unreadable.keySet()) + "\") as the first argument.");
+    /** Names what cannot be read, with the remedy. Returns empty if all tables were read. */
+    Optional<String> explainUnreadable() {
+        if (unreadable.isEmpty()) {
+            return Optional.empty();
         }
+        String reasons = unreadable.entrySet().stream()
+                .map(each -> each.getKey() + " cannot be read (" + each.getValue() + "). ")
+                .collect(Collectors.joining());
+        return Optional.of(reasons + "If the call does not write there, pass Set.of(\""
+                + String.join("\", \"", unreadable.keySet()) + "\") as the first argument.");
+    }
+
+    void requireAllReadable() {
+        explainUnreadable().ifPresent(explanation -> {
+            throw new UntestableCallError(explanation);
+        });
     }
 }

@@ -68,8 +68,8 @@ final class TestedDatabases {
                 readBean(bean, tables);
             }
         }
-        tables.requireAllReadable();
         if (!tables.hasDatabase()) {
+            tables.requireAllReadable();
             throw new UntestableCallError("there is no database whose tables could be compared. Set"
                     + " idempotent.datasource for this test, or use Deliveries.assertOnce.");
         }

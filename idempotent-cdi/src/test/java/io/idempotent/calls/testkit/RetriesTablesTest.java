@@ -2,12 +2,20 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.testkit;
 
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Named;
+import jakarta.inject.Qualifier;
 
 import io.idempotent.Idempotency;
 import io.idempotent.IdempotentOperation;
@@ -19,6 +27,7 @@ import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.TestDatabase;
 import io.idempotent.testkit.Retries;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +59,43 @@ class RetriesTablesTest {
                 String table = application.text("SELECT DATABASE()") + ".stock";
                 Retries.assertSafe(Set.of(table), () -> shop.place("third", sell), sales);
             }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void unreadableDatasource_isReportedWithTheFindingsOfTheReadableTables() throws Exception {
+        try (Application application = TrialShop.start(database, ClosedArchive.class)) {
+            TrialShop shop = application.bean(TrialShop.class);
+            Callable<Long> sales = () -> application.number("SELECT COUNT(*) FROM sale");
+            KeyedCall.Action sell = () -> {
+                application.execute("INSERT INTO sale VALUES ('secret')");
+                shop.commitAlone(() -> application.execute("UPDATE stock SET amount = amount - 1"));
+            };
+
+            assertThatThrownBy(() -> Retries.assertSafe(() -> shop.place("first", sell), sales))
+                    .hasMessageFindingMatch("(?i)changes the table \\S*stock")
+                    .hasMessageContaining("datasource:archive cannot be read");
+            assertThatThrownBy(() -> Retries.assertSafe(Set.of("stock"), () -> shop.place("second", sell), sales))
+                    .hasMessageStartingWith("The call cannot be tested: datasource:archive cannot be read");
+            Retries.assertSafe(Set.of("stock", "datasource:archive"), () -> shop.place("third", sell), sales);
+        }
+    }
+
+    /** Provides a second datasource, whose database does not exist. */
+    @ApplicationScoped
+    static class ClosedArchive {
+        @Qualifier
+        @Retention(RetentionPolicy.RUNTIME)
+        @interface Archive {}
+
+        @Produces
+        @Archive
+        @Named("archive")
+        DataSource createDataSource() {
+            JdbcDataSource archive = new JdbcDataSource();
+            archive.setURL("jdbc:h2:mem:archive;IFEXISTS=TRUE");
+            return archive;
         }
     }
 

@@ -5,6 +5,7 @@ package io.idempotent.calls.testkit;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -85,9 +86,10 @@ class TrialShop {
         }
     }
 
-    static Application start(TestDatabase database) {
-        Application application =
-                Application.start(database, Map.of("idempotent.datasource", "default"), TrialShop.class, Charges.class);
+    static Application start(TestDatabase database, Class<?>... otherBeans) {
+        Class<?>[] beans = Stream.concat(Stream.of(TrialShop.class, Charges.class), Stream.of(otherBeans))
+                .toArray(Class<?>[]::new);
+        Application application = Application.start(database, Map.of("idempotent.datasource", "default"), beans);
         application.execute("CREATE TABLE sale (id VARCHAR(40))");
         application.execute("CREATE TABLE stock (amount INT)");
         application.execute("INSERT INTO stock VALUES (100)");
