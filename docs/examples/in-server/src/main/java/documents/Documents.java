@@ -23,7 +23,7 @@ import io.idempotent.IdempotentOperation;
  * {@code Idempotency-Key}, and this bean calls the programmatic API between {@code begin()} and {@code commit()}. The
  * key then commits with the document.
  *
- * <p>The four limits of a service method in {@code docs/tasks/existing-endpoint.md} apply here, too.
+ * <p>The limits of a service method in {@code docs/tasks/existing-endpoint.md} apply here, too.
  */
 @Stateless
 @TransactionManagement(TransactionManagementType.BEAN)
