@@ -36,6 +36,12 @@ public interface MutableResponse {
         Change compare(boolean isFlushBlocked);
     }
 
+    /** Returns the response's entity and the objects in it. This method calls no getter. */
+    List<?> listParts();
+
+    /** Returns whether a getter or serializer reads state, such as a thread-local, that may be gone during the commit. */
+    boolean isWrittenWithState();
+
     /** Remembers the state of the result. It must be called after the result is stored. */
     Snapshot takeSnapshot();
 

@@ -10,6 +10,7 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionLostException;
+import io.idempotent.internal.bridge.MutableResponse;
 import io.idempotent.internal.protocol.state.AttemptState;
 import io.idempotent.internal.protocol.state.AttemptState.Ownership;
 import io.idempotent.internal.protocol.state.CallState;
@@ -277,7 +278,13 @@ public final class CommitPoint {
                                     + " written is committed, too. Let each run have a transaction of its own: set, at build"
                                     + " time if the runtime has one, mp.fault.tolerance.interceptor.priority=180");
         }
-        FlushedResult flushed = FlushedResult.prepare(attempt, result);
+        Optional<MutableResponse> response = attempt.outcomes().findMutableResponse(result);
+        Optional<DeferredResult> deferred = DeferredResult.ifNeeded(attempt, result, response);
+        if (deferred.isPresent()) {
+            deferred.get().writeAfterFlush(transaction);
+            return;
+        }
+        FlushedResult flushed = FlushedResult.prepare(attempt, result, response);
         write(attempt, OutcomeSerializer.result(attempt, result));
         attempt.commitCheck().ifPresent(check -> check.resultWritten(attempt, transaction));
         flushed.storeBeforeCommit(transaction);

@@ -41,12 +41,16 @@ final class FlushedResult {
      * Runs before the result is first stored. If its response cannot be stored again during the commit, duplicates wait
      * for the sent response instead.
      */
-    static FlushedResult prepare(Attempt attempt, @Nullable Object result) {
-        Optional<MutableResponse> response = attempt.outcomes().findMutableResponse(result);
+    static FlushedResult prepare(Attempt attempt, @Nullable Object result, Optional<MutableResponse> response) {
         if (response.isPresent() && hasUnfitPool(attempt)) {
             response.get().awaitSentResponse();
         }
         return new FlushedResult(attempt, result, response);
+    }
+
+    /** A custom store that writes through JPA would lose a write that follows the flush. */
+    static boolean mayWriteDuringCommit(Attempt attempt) {
+        return !(attempt.store() instanceof CustomStore) && !hasUnfitPool(attempt);
     }
 
     /** Returns whether the result is stored through a pool that enlists no connection during a commit. */
@@ -85,8 +89,7 @@ final class FlushedResult {
         }
         if (change == Change.UNREADABLE) {
             warnOfChange("a getter or serializer that reads static state may not run");
-        } else if (attempt.store() instanceof CustomStore || hasUnfitPool(attempt)) {
-            // A custom store that writes through JPA would lose a write that follows the flush.
+        } else if (!mayWriteDuringCommit(attempt)) {
             warnOfChange("this pool or custom store may not write");
         } else {
             storeAgain(result);
@@ -102,7 +105,7 @@ final class FlushedResult {
     }
 
     /** Copies a list or map, because the caller may modify the returned collection before the transaction commits. */
-    private static @Nullable Object copyCollection(@Nullable Object result) {
+    static @Nullable Object copyCollection(@Nullable Object result) {
         if (result instanceof List<?> list) {
             return new ArrayList<>(list);
         }
@@ -111,13 +114,20 @@ final class FlushedResult {
 
     /** Serializes the result again, and updates the record if it differs. A failure rolls the transaction back. */
     private void storeAgain(@Nullable Object flushed) {
-        try {
+        orVeto(attempt, () -> {
             StoreEntry latest = OutcomeSerializer.result(attempt, flushed);
             Optional<Bytes> outcome = latest.completion().outcome();
             if (outcome.isPresent() && !attempt.completion().equals(Optional.of(latest.completion()))) {
                 attempt.report(state -> state.written(latest));
                 CommitPoint.requireApplied(attempt, attempt.steps().rewrite(attempt, outcome.get()));
             }
+        });
+    }
+
+    /** Runs a step of the commit, and retains its failure for the caller, because the container reports only a rollback. */
+    static void orVeto(Attempt attempt, Runnable step) {
+        try {
+            step.run();
         } catch (RuntimeException reason) {
             attempt.report(state -> state.vetoed(reason));
             throw reason;

@@ -27,12 +27,13 @@ final class OutcomeSerializer {
         boolean isReplaced = attempt.state().method() instanceof MethodState.Returned returned
                 && returned.wasInterrupted()
                 && !Objects.equals(returned.result(), result);
-        return of(
-                attempt,
-                isReplaced
-                        ? attempt.call().successWithoutStoredResult()
-                        : attempt.call().success(result),
-                false);
+        return isReplaced
+                ? successWithoutResult(attempt)
+                : of(attempt, attempt.call().success(result), false);
+    }
+
+    static StoreEntry successWithoutResult(Attempt attempt) {
+        return of(attempt, attempt.call().successWithoutStoredResult(), false);
     }
 
     static StoreEntry failure(Attempt attempt, CallState.Threw threw) {
@@ -67,7 +68,7 @@ final class OutcomeSerializer {
                     .each(
                             Message.RESULT_NOT_STORED,
                             "Duplicates of this call will get no result. " + OutcomeFormat.describe(unstorable));
-            return of(attempt, attempt.call().successWithoutStoredResult(), false);
+            return successWithoutResult(attempt);
         }
     }
 

@@ -48,6 +48,11 @@ public final class EclipseLinkFlush implements AutoCloseable {
      * @param inResult the objects of EclipseLink in the method's result. Without any, this method does nothing
      */
     public static EclipseLinkFlush block(Object transactionKey, List<?> inResult) {
+        return block(transactionKey, inResult, Set.of());
+    }
+
+    /** Lets the queries of the {@code connected} units use the transaction's connection, even if they flushed nothing. */
+    static EclipseLinkFlush block(Object transactionKey, List<?> inResult, Set<Object> connected) {
         if (inResult.isEmpty()) {
             return new EclipseLinkFlush(List.of());
         }
@@ -56,19 +61,20 @@ public final class EclipseLinkFlush implements AutoCloseable {
                 : LibertyCallbacks.list(CONSEQUENCE);
         List<Object> holders = new ArrayList<>(inResult);
         callbacks.ifPresent(holders::addAll);
-        List<EclipseLinkUnit> units = findUnits(holders);
+        List<EclipseLinkUnit> units = findUnits(holders, connected);
         units.forEach(EclipseLinkUnit::prepareForQueries);
         return new EclipseLinkFlush(units);
     }
 
-    private static List<EclipseLinkUnit> findUnits(List<Object> holders) {
+    private static List<EclipseLinkUnit> findUnits(List<Object> holders, Set<Object> connected) {
         Set<Object> sessions = Collections.newSetFromMap(new IdentityHashMap<>());
         List<EclipseLinkUnit> units = new ArrayList<>();
         try {
             for (Object holder : holders) {
-                Object session = findSession(holder);
-                if (session != null && sessions.add(session) && isInstance(session, UNIT_OF_WORK)) {
-                    EclipseLinkUnit.ifFlushedByCommit(session).ifPresent(units::add);
+                Object unit = findUnit(holder);
+                if (unit != null && sessions.add(unit)) {
+                    EclipseLinkUnit.ifFlushedByCommit(unit, connected.contains(unit))
+                            .ifPresent(units::add);
                 }
             }
             return units;
@@ -76,6 +82,12 @@ public final class EclipseLinkFlush implements AutoCloseable {
             ECLIPSELINK.warnOfMissing("usable " + UNIT_OF_WORK);
             return List.of();
         }
+    }
+
+    /** Returns the unit of work to which a callback, a lazy relation or a change listener belongs, if there is one. */
+    static @Nullable Object findUnit(Object holder) throws ReflectiveOperationException {
+        Object session = findSession(holder);
+        return session != null && isInstance(session, UNIT_OF_WORK) ? session : null;
     }
 
     private static @Nullable Object findSession(Object holder) throws ReflectiveOperationException {

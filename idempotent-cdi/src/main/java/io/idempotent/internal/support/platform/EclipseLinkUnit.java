@@ -31,21 +31,26 @@ final class EclipseLinkUnit {
     private final Method release;
 
     /** Looks every member up first, so that another version of EclipseLink fails before anything has changed. */
-    private EclipseLinkUnit(Object unit) throws ReflectiveOperationException {
+    private EclipseLinkUnit(Object unit, boolean isConnected) throws ReflectiveOperationException {
         this.unit = unit;
         this.isWithinFlush = Product.findField(unit.getClass(), "isWithinFlush");
         this.setHasWritten = unit.getClass().getMethod("setWasTransactionBegunPrematurely", boolean.class);
         Object changes = Product.call(unit, "getUnitOfWorkChangeSet");
-        this.hasWritten = changes != null && (Boolean) Product.call(changes, "hasChanges");
+        this.hasWritten = isConnected || (changes != null && (Boolean) Product.call(changes, "hasChanges"));
         this.transactionLock = Product.call(Product.call(unit, "getParent"), "getTransactionMutex");
         this.acquire = transactionLock.getClass().getMethod("acquire");
         this.release = transactionLock.getClass().getMethod("release");
     }
 
-    /** Returns empty for the unit of work of an earlier transaction, to which a detached entity still leads. */
-    static Optional<EclipseLinkUnit> ifFlushedByCommit(Object unit) throws ReflectiveOperationException {
+    /**
+     * Returns empty for the unit of work of an earlier transaction, to which a detached entity still leads.
+     *
+     * @param isConnected whether the unit used the transaction's connection before the commit, as for a native statement
+     */
+    static Optional<EclipseLinkUnit> ifFlushedByCommit(Object unit, boolean isConnected)
+            throws ReflectiveOperationException {
         boolean isFlushed = (Boolean) Product.call(unit, "isMergePending");
-        return isFlushed ? Optional.of(new EclipseLinkUnit(unit)) : Optional.empty();
+        return isFlushed ? Optional.of(new EclipseLinkUnit(unit, isConnected)) : Optional.empty();
     }
 
     void prepareForQueries() {

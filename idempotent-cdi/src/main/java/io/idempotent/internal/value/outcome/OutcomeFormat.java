@@ -343,6 +343,11 @@ public final class OutcomeFormat {
         }
     }
 
+    /** Returns whether results are serialized as they are, and not as HTTP responses. */
+    public boolean storesResults() {
+        return isReplayed && !isResponse();
+    }
+
     /** Returns whether results have held JPA entities, which can change again when their transaction commits. */
     public boolean holdEntities() {
         return roundTrip.metEntities();

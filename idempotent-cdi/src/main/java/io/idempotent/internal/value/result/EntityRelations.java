@@ -28,7 +28,9 @@ public final class EntityRelations {
         return ContainedClasses.find(result, field -> true, EntityRelations::findRelation)
                 .map(relation -> "the result has the lazy or two-way JPA relation " + relation
                         + ", and a call that returns a proxy or a cycle there rolls back; "
-                        + RoundTripCheck.REMEDY);
+                        + RoundTripCheck.REMEDY
+                        + ". Storing the result loads a lazy relation, so call flush() first if the method has"
+                        + " changed its rows");
     }
 
     private static Optional<String> findRelation(Class<?> type) {

@@ -50,7 +50,7 @@ class EclipseLinkUnitTest {
     @ValueSource(booleans = {true, false})
     void unit_neverFlushes_andReadsInTheTransactionOnlyIfItHasWritten(boolean hasWritten) throws Exception {
         Unit unit = new Unit(hasWritten);
-        EclipseLinkUnit flushed = EclipseLinkUnit.ifFlushedByCommit(unit).orElseThrow();
+        EclipseLinkUnit flushed = EclipseLinkUnit.ifFlushedByCommit(unit, false).orElseThrow();
 
         flushed.prepareForQueries();
 

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class FieldSnapshot {
     private static final Map<Class<?>, List<Field>> FIELDS = new ConcurrentHashMap<>();
 
+    private final Object root;
     private final IdentityHashMap<Object, List<@Nullable Object>> states = new IdentityHashMap<>();
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -39,6 +40,7 @@ public final class FieldSnapshot {
     private record Part(Object value, boolean isHeldByApplication) {}
 
     public FieldSnapshot(Object root) {
+        this.root = root;
         Deque<Part> open = new ArrayDeque<>(List.of(new Part(root, true)));
         while (!open.isEmpty()) {
             Part part = open.remove();
@@ -76,6 +78,11 @@ public final class FieldSnapshot {
                 .distinct()
                 .filter(type -> EntityGraph.isJpaEntity(type) || isEmbeddable(type))
                 .toList();
+    }
+
+    /** Returns the root and all objects below it, except plain values. */
+    public List<Object> parts() {
+        return Stream.concat(Stream.of(root), seen.stream()).toList();
     }
 
     /** Returns the objects of EclipseLink below the root, such as its lazy relations. */

@@ -45,14 +45,27 @@ record RequestFormat(FirstRequest first, RequestFacts facts) implements Forwardi
         if (facts.path().isIntercepted()) {
             first.distrustDraft();
         }
-        return Optional.of(new ResponseTo(result, first));
+        return Optional.of(new ResponseTo(result, first, facts.path()));
     }
 
-    private record ResponseTo(Object result, FirstRequest first) implements MutableResponse {
+    private record ResponseTo(Object result, FirstRequest first, ResponsePath path) implements MutableResponse {
+        @Override
+        public List<?> listParts() {
+            return readFields().parts();
+        }
+
+        @Override
+        public boolean isWrittenWithState() {
+            return path.isWrittenWithState(result);
+        }
+
         @Override
         public Snapshot takeSnapshot() {
-            FieldSnapshot fields = new FieldSnapshot(Objects.requireNonNull(ResponsePath.entity(result)));
-            return new StoredResult(result, fields, first);
+            return new StoredResult(result, readFields(), first);
+        }
+
+        private FieldSnapshot readFields() {
+            return new FieldSnapshot(Objects.requireNonNull(ResponsePath.entity(result)));
         }
 
         @Override

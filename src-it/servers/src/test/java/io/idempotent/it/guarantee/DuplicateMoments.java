@@ -19,7 +19,8 @@ import io.idempotent.testing.Eventually;
 
 /**
  * Sends a duplicate at each {@link Moment} of a request that returns a JPA entity, and compares it with the first
- * response. Every case has a new key, and must write exactly one row.
+ * response. Every case has a new key, and must write exactly one row. A response with a lazy list is also compared with
+ * that of the same method without the annotation.
  */
 final class DuplicateMoments {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -53,12 +54,27 @@ final class DuplicateMoments {
         PAGE,
         RECORD,
         GETTERS,
-        FILTERED
+        FILTERED,
+        LAZY_LIST,
+        LAZY_LIST_AS_XML,
+        LAZY_LIST_IN_LIST;
+
+        boolean hasLazyList() {
+            return name().startsWith("LAZY_LIST");
+        }
     }
 
+    /** What the method writes. All values but the first two change an element of a lazy list, as {@code Board.Edit} does. */
     enum Change {
         INSERT,
-        UPDATE
+        UPDATE,
+        PERSIST,
+        REMOVE,
+        NATIVE_INSERT;
+
+        boolean isOfLazyList() {
+            return this != INSERT && this != UPDATE;
+        }
     }
 
     record Case(Component component, KeyType key, Result result, Change change) {
@@ -67,12 +83,14 @@ final class DuplicateMoments {
         }
 
         private boolean exists() {
-            boolean isBareEntity = result == Result.ENTITY || result == Result.PUBLIC_FIELDS;
-            return component != Component.SERVICE || (key == KeyType.PARAM && isBareEntity);
+            boolean isBareEntity =
+                    result == Result.ENTITY || result == Result.PUBLIC_FIELDS || result == Result.LAZY_LIST;
+            return result.hasLazyList() == change.isOfLazyList()
+                    && (component != Component.SERVICE || (key == KeyType.PARAM && isBareEntity));
         }
     }
 
-    private record Request(Case of, String title, String path, String key) {}
+    private record Request(Case of, String title, long id, String path, String key) {}
 
     private record Committed(Request request, String response, TaskTables.Snapshot record) {}
 
@@ -87,8 +105,9 @@ final class DuplicateMoments {
         for (Component component : components) {
             for (KeyType key : KeyType.values()) {
                 for (Result result : Result.values()) {
-                    all.add(new Case(component, key, result, Change.INSERT));
-                    all.add(new Case(component, key, result, Change.UPDATE));
+                    for (Change change : Change.values()) {
+                        all.add(new Case(component, key, result, change));
+                    }
                 }
             }
         }
@@ -105,6 +124,10 @@ final class DuplicateMoments {
 
     /** Sends a first request, and a duplicate at each moment but the last. */
     void sendWithDuplicates(Case one) throws SQLException {
+        if (one.change() == Change.REMOVE && isOfHibernate()) {
+            // Hibernate demands that a method also takes a removed entity out of its lists.
+            return;
+        }
         Request request = prepare(one);
         CompletableFuture<String> first = send(request, "first");
         await("method", request, first);
@@ -140,8 +163,49 @@ final class DuplicateMoments {
                     call,
                     Moment.AFTER_A_CRASH,
                     send(call.request(), "duplicate").join());
-            checkRow(call.request(), call.response());
+            if (call.request().of().result().hasLazyList()) {
+                compareWithControl(call.request(), call.response());
+            } else {
+                checkRow(call.request(), call.response());
+            }
         }
+    }
+
+    /**
+     * Checks that the annotation has changed neither the first response nor what later requests read. On Hibernate, the
+     * method without the annotation fails, because its list cannot be loaded after the commit.
+     */
+    private void compareWithControl(Request request, String response) throws SQLException {
+        Case one = request.of();
+        String title = UUID.randomUUID().toString();
+        long id = tables.addBoard();
+        String path = "tasks/PLAIN/%s/%s?id=%s&edit=%s".formatted(one.result(), title, id, one.change());
+        Request control = new Request(one, title, id, path, title);
+        release("method", control);
+        release("commit", control);
+        String expected = send(control, "control").join();
+
+        boolean isRight = isOfHibernate()
+                ? response.contains("new")
+                : withoutIds(response).equals(withoutIds(expected));
+        if (!response.startsWith("200") || !isRight) {
+            breaches.add(one + ": the first response was " + response + ", and without the annotation " + expected);
+        }
+        if (!readTitles(request).equals(readTitles(control))) {
+            breaches.add(one + ": a later request read " + readTitles(request) + " instead of " + readTitles(control));
+        }
+    }
+
+    private boolean isOfHibernate() {
+        return Http.text(http.call("tasks/PLAIN/provider")).contains("hibernate");
+    }
+
+    private static String withoutIds(String response) {
+        return response.replaceAll("(?<=[:>])\\d+", "#");
+    }
+
+    private String readTitles(Request request) {
+        return Http.text(http.call("tasks/PLAIN/titles?id=" + request.id()));
     }
 
     /** Lets several requests commit at once, so that their transactions hold all connections of a pool of that size. */
@@ -173,9 +237,14 @@ final class DuplicateMoments {
 
     private Request prepare(Case one) throws SQLException {
         String title = UUID.randomUUID().toString();
-        long id = one.change() == Change.UPDATE ? tables.addRow(one.table()) : 0;
-        String path = "tasks/%s/%s/%s/%s?id=%s".formatted(one.component(), one.key(), one.result(), title, id);
-        return new Request(one, title, path, one.key() == KeyType.TOKEN ? http.token() : title);
+        long id = switch (one.change()) {
+            case INSERT -> 0;
+            case UPDATE -> tables.addRow(one.table());
+            case PERSIST, REMOVE, NATIVE_INSERT -> tables.addBoard();
+        };
+        String path = "tasks/%s/%s/%s/%s?id=%s&edit=%s"
+                .formatted(one.component(), one.key(), one.result(), title, id, one.change());
+        return new Request(one, title, id, path, one.key() == KeyType.TOKEN ? http.token() : title);
     }
 
     private void checkRow(Request request, String response) throws SQLException {

@@ -130,7 +130,10 @@ class DuplicateMomentsIT {
 
     private static void runProgram(ServerProcess server, String url, Map<String, String> settings) throws SQLException {
         try (server) {
-            List<Case> cases = DuplicateMoments.cases(1, Component.BEAN, Component.SERVICE);
+            boolean hasJaxb = server instanceof QuarkusServer;
+            List<Case> cases = DuplicateMoments.cases(1, Component.BEAN, Component.SERVICE).stream()
+                    .filter(one -> hasJaxb || one.result() != Result.LAZY_LIST_AS_XML)
+                    .toList();
             Deployment program = new Deployment("", Path.of(""), "api/stops");
             assertNoBreach(server, settings, List.of(new Installation(program, url, cases)));
         }

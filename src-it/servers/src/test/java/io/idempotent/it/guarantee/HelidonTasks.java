@@ -65,6 +65,8 @@ final class HelidonTasks {
                     <jta-data-source>enlisted</jta-data-source>
                     <class>io.idempotent.it.scenarios.tasks.Task</class>
                     <class>io.idempotent.it.scenarios.tasks.Note</class>
+                    <class>io.idempotent.it.scenarios.tasks.Board</class>
+                    <class>io.idempotent.it.scenarios.tasks.Card</class>
                     <class>io.idempotent.it.scenarios.tasks.ends.Cart</class>
                     <class>io.idempotent.it.scenarios.tasks.ends.CartItem</class>
                   </persistence-unit>

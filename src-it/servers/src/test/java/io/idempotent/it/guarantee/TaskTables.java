@@ -29,6 +29,15 @@ final class TaskTables implements AutoCloseable {
                     + " title VARCHAR(50), pin VARCHAR(9), code VARCHAR(9),"
                     + " created TIMESTAMP NULL, updated TIMESTAMP NULL)");
         }
+        update("CREATE TABLE board (id BIGINT " + identity + " PRIMARY KEY, title VARCHAR(50), version INT)");
+        update("CREATE TABLE card (id BIGINT " + identity + " PRIMARY KEY, board BIGINT, title VARCHAR(50))");
+    }
+
+    /** Adds a board with the card "old", and returns the board's id. */
+    long addBoard() throws SQLException {
+        long id = addRow("board");
+        update("INSERT INTO card (board, title) VALUES (?, 'old')", id);
+        return id;
     }
 
     /** Adds a row that a request can update, and returns its id. */

@@ -34,8 +34,34 @@ public class TaskRepository {
         return save(note, title);
     }
 
+    /** Changes the cards of a board, and returns that board without loading its list. */
+    public Board editBoard(String title, long id, Board.Edit edit) {
+        Board board = entities.find(Board.class, id);
+        switch (edit) {
+            case PERSIST -> {
+                Card card = new Card();
+                card.setBoard(id);
+                card.setTitle("new");
+                entities.persist(card);
+            }
+            case REMOVE ->
+                entities.remove(entities.createQuery("SELECT c FROM Card c WHERE c.board = :id", Card.class)
+                        .setParameter("id", id)
+                        .getSingleResult());
+            case NATIVE_INSERT ->
+                entities.createNativeQuery("INSERT INTO card (board, title) VALUES (?1, 'new')")
+                        .setParameter(1, id)
+                        .executeUpdate();
+        }
+        return passStops(board, title);
+    }
+
     private <T> T save(T entity, String title) {
         entities.persist(entity);
+        return passStops(entity, title);
+    }
+
+    private <T> T passStops(T entity, String title) {
         stops.stopAt("method-" + title);
         commits.fire(new Stops.Commit("commit-" + title));
         return entity;

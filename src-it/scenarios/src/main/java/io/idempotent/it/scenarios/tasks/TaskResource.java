@@ -79,6 +79,28 @@ public abstract class TaskResource {
         return tasks.saveTask(title, id);
     }
 
+    @POST
+    @Path("LAZY_LIST/{title}")
+    public Board withLazyList(
+            @PathParam("title") String title, @QueryParam("id") long id, @QueryParam("edit") Board.Edit edit) {
+        return tasks.editBoard(title, id, edit);
+    }
+
+    @POST
+    @Path("LAZY_LIST_AS_XML/{title}")
+    @Produces("application/xml")
+    public Response withLazyListAsXml(
+            @PathParam("title") String title, @QueryParam("id") long id, @QueryParam("edit") Board.Edit edit) {
+        return Response.ok(tasks.editBoard(title, id, edit)).build();
+    }
+
+    @POST
+    @Path("LAZY_LIST_IN_LIST/{title}")
+    public List<Board> withLazyListInList(
+            @PathParam("title") String title, @QueryParam("id") long id, @QueryParam("edit") Board.Edit edit) {
+        return List.of(tasks.editBoard(title, id, edit));
+    }
+
     @Path("tasks/BEAN/HEADER")
     @ApplicationScoped
     @Transactional

@@ -31,6 +31,10 @@ public class TaskService {
         return tasks.saveNote(title, id);
     }
 
+    public Board editBoard(String title, long id, Board.Edit edit) {
+        return tasks.editBoard(title, id, edit);
+    }
+
     /** Returns a note with a value in the hidden field that the title names. */
     public Note hideField(String title) {
         Note note = new Note();
@@ -65,6 +69,13 @@ public class TaskService {
         @Path("ENTITY/{title}")
         public Task asEntity(@PathParam("title") String title, @QueryParam("id") long id) {
             return tasks.saveTask(title, id);
+        }
+
+        @POST
+        @Path("LAZY_LIST/{title}")
+        public Board withLazyList(
+                @PathParam("title") String title, @QueryParam("id") long id, @QueryParam("edit") Board.Edit edit) {
+            return tasks.editBoard(title, id, edit);
         }
 
         @POST

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.protocol.attempt;
+
+import java.util.Optional;
+
+import io.idempotent.internal.bridge.MutableResponse;
+import io.idempotent.internal.protocol.operation.TransactionRules.Start;
+import io.idempotent.internal.protocol.state.ResultState.StoreEntry;
+import io.idempotent.internal.protocol.state.Transaction;
+import io.idempotent.internal.protocol.state.TransactionState.Scope;
+import io.idempotent.internal.support.platform.EclipseLinkFlush;
+import io.idempotent.internal.support.platform.EjbContainer;
+import io.idempotent.internal.support.platform.UnloadedRelations;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a result only after JPA's flush, because serializing it earlier would load its {@link UnloadedRelations}
+ * without the method's changes. The write moves from the {@link CommitPoint} into the commit, so the call needs no
+ * further statement.
+ */
+final class DeferredResult {
+    private final Attempt attempt;
+    private final @Nullable Object result;
+    private final UnloadedRelations relations;
+
+    private DeferredResult(Attempt attempt, @Nullable Object result, UnloadedRelations relations) {
+        this.attempt = attempt;
+        this.result = result;
+        this.relations = relations;
+    }
+
+    /**
+     * Returns empty if the result must be written at the commit point, or need not wait.
+     *
+     * @param response the response as which the result is stored, if that can change during the commit
+     */
+    static Optional<DeferredResult> ifNeeded(
+            Attempt attempt, @Nullable Object result, Optional<MutableResponse> response) {
+        if (result == null) {
+            return Optional.empty();
+        }
+        Optional<UnloadedRelations> unloaded = attempt.outcomes().storesResults()
+                ? UnloadedRelations.findIn(result)
+                : response.flatMap(DeferredResult::findRelations);
+        return unloaded.filter(any -> mayWriteLater(attempt))
+                .map(found -> new DeferredResult(attempt, FlushedResult.copyCollection(result), found));
+    }
+
+    private static Optional<UnloadedRelations> findRelations(MutableResponse response) {
+        return UnloadedRelations.findAmong(response.listParts()).filter(any -> !response.isWrittenWithState());
+    }
+
+    /**
+     * A caller that shares the transaction goes on before the commit, and may repeat the call. And a call whose lease
+     * has expired must be rejected now, because an EJB container hides an exception that is thrown during its commit.
+     */
+    private static boolean mayWriteLater(Attempt attempt) {
+        return hasOwnTransaction(attempt) && attempt.isOwner() && FlushedResult.mayWriteDuringCommit(attempt);
+    }
+
+    /** The scope of an EJB's transaction is only known if the rollback rules have needed it. */
+    private static boolean hasOwnTransaction(Attempt attempt) {
+        boolean isRequiredEjb = attempt.call().operation().rules().start() == Start.UNLESS_CALLER_HAS_ONE;
+        return attempt.state().transaction().scope() == Scope.OWN || (isRequiredEjb && EjbContainer.beganTransaction());
+    }
+
+    /** Lets the attempt count as completed, and registers the step that writes its result. */
+    @SuppressWarnings("ReferenceEquality") // The placeholders of two runs are equal.
+    void writeAfterFlush(Transaction transaction) {
+        StoreEntry placeholder = OutcomeSerializer.successWithoutResult(attempt);
+        attempt.report(state -> state.written(placeholder));
+        transaction.beforeCommit(() -> {
+            // An interceptor may have run the method again, whose outcome then replaces this one.
+            if (attempt.state().result().latest().orElse(null) == placeholder) {
+                FlushedResult.orVeto(attempt, () -> write(transaction));
+            }
+        });
+    }
+
+    /** No code of the application follows this write, so it needs no {@link GuardedTransaction}. */
+    private void write(Transaction transaction) {
+        StoreEntry entry = serialize(transaction);
+        attempt.report(state -> state.written(entry));
+        CommitPoint.requireApplied(attempt, attempt.steps().write(attempt, entry.completion()));
+        attempt.commitCheck().ifPresent(check -> check.resultWritten(attempt, transaction));
+    }
+
+    @SuppressWarnings("try") // The resource is only there to be closed.
+    private StoreEntry serialize(Transaction transaction) {
+        try (EclipseLinkFlush blocked = relations.prepareForLoading(transaction.key())) {
+            return OutcomeSerializer.result(attempt, result);
+        } catch (IllegalStateException closed) {
+            // An interceptor has closed the method's Response. The response that is sent is stored in its place.
+            if (attempt.outcomes().storesResults()) {
+                throw closed;
+            }
+            return OutcomeSerializer.successWithoutResult(attempt);
+        }
+    }
+}

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.support.platform;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+import io.idempotent.internal.support.types.DeclaredTypes;
+import io.idempotent.internal.support.types.JdkClasses;
+import io.idempotent.internal.support.types.PerClass;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The lazy relations in a result that an open unit of work of EclipseLink has not loaded yet. A serializer would load
+ * them, and before the flush they lack the rows that the method has added. EclipseLink would also put such an outdated
+ * list into its shared cache. This class reads only fields, so that it loads nothing itself.
+ *
+ * <p>Products: EclipseLink 4.0 and 5.0. Test: {@code DuplicateMomentsIT}.
+ */
+public final class UnloadedRelations {
+    private static final String VALUE_HOLDER = "org.eclipse.persistence.indirection.ValueHolderInterface";
+    private static final Product ECLIPSELINK = new Product(
+            "EclipseLink",
+            "a lazy relation of a returned entity can lack the method's changes, unless the method calls flush()");
+
+    private static final PerClass<List<Field>> DATA_FIELDS = new PerClass<>(UnloadedRelations::findDataFields);
+    private static final PerClass<List<Field>> HOLDER_FIELDS = new PerClass<>(UnloadedRelations::findHolderFields);
+
+    private final List<Object> relations = new ArrayList<>();
+
+    /** The units of work that already use the transaction's connection. Their commit forgets that. */
+    private final Set<Object> connectedUnits = newIdentitySet();
+
+    private UnloadedRelations() {}
+
+    /** Looks through a result that is stored as data, and whose fields therefore do not lead to the server's objects. */
+    public static Optional<UnloadedRelations> findIn(Object result) {
+        Set<Object> parts = newIdentitySet();
+        Deque<Object> open = new ArrayDeque<>(List.of(result));
+        while (!open.isEmpty()) {
+            Object part = open.remove();
+            if (parts.add(part)) {
+                for (Object nested : readNestedObjects(part)) {
+                    if (nested != null) {
+                        open.add(nested);
+                    }
+                }
+            }
+        }
+        return findAmong(parts);
+    }
+
+    /** Looks at the given objects of a result, such as its entities and their collections. */
+    public static Optional<UnloadedRelations> findAmong(Collection<?> parts) {
+        UnloadedRelations found = new UnloadedRelations();
+        try {
+            for (Object part : parts) {
+                for (Field holder : HOLDER_FIELDS.get(part.getClass())) {
+                    found.addIfUnloaded(holder.get(part));
+                }
+            }
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError otherVersion) {
+            ECLIPSELINK.warnOfMissing("usable " + VALUE_HOLDER);
+            return Optional.empty();
+        }
+        return found.relations.isEmpty() ? Optional.empty() : Optional.of(found);
+    }
+
+    private void addIfUnloaded(@Nullable Object holder) throws ReflectiveOperationException {
+        Object unit = holder == null ? null : EclipseLinkFlush.findUnit(holder);
+        if (holder == null || unit == null || isTrue(holder, "isInstantiated") || !isTrue(unit, "isActive")) {
+            return;
+        }
+        relations.add(holder);
+        if (isTrue(unit, "wasTransactionBegunPrematurely")) {
+            connectedUnits.add(unit);
+        }
+    }
+
+    private static boolean isTrue(Object target, String getter) throws ReflectiveOperationException {
+        return (Boolean) Product.call(target, getter);
+    }
+
+    /** Lets the relations be loaded during the commit, after its flush. The caller must close the returned object. */
+    public EclipseLinkFlush prepareForLoading(Object transactionKey) {
+        return EclipseLinkFlush.block(transactionKey, relations, connectedUnits);
+    }
+
+    private static Collection<?> readNestedObjects(Object owner) {
+        try {
+            if (owner instanceof Object[] array) {
+                return Arrays.asList(array);
+            }
+            return JdkClasses.contains(owner.getClass()) ? readElements(owner) : readDataFields(owner);
+        } catch (IllegalAccessException | RuntimeException | LinkageError unreadable) {
+            // The serialization meets the same failure, and reports it.
+            return List.of();
+        }
+    }
+
+    private static Collection<?> readElements(Object container) {
+        if (container instanceof Map<?, ?> map) {
+            return new ArrayList<>(map.values());
+        }
+        if (container instanceof Optional<?> optional) {
+            return optional.stream().toList();
+        }
+        return container instanceof Collection<?> collection ? new ArrayList<>(collection) : List.of();
+    }
+
+    private static List<@Nullable Object> readDataFields(Object owner) throws IllegalAccessException {
+        List<@Nullable Object> values = new ArrayList<>();
+        for (Field field : DATA_FIELDS.get(owner.getClass())) {
+            values.add(field.get(owner));
+        }
+        return values;
+    }
+
+    /** Of a JPA provider's own fields, only those are followed in which a collection has its loaded elements. */
+    private static List<Field> findDataFields(Class<?> type) {
+        return DeclaredTypes.fieldsBelowJdk(type)
+                .filter(field ->
+                        !Modifier.isStatic(field.getModifiers()) && !Modifier.isTransient(field.getModifiers()))
+                .filter(field -> !field.getType().isPrimitive() && !Weaving.isWoven(field))
+                .filter(field -> !Weaving.isOfProvider(field) || field.getName().equals("delegate"))
+                .filter(Field::trySetAccessible)
+                .toList();
+    }
+
+    /** A lazy collection has a value holder, and a woven entity has one for each lazy relation to a single entity. */
+    private static List<Field> findHolderFields(Class<?> type) {
+        return DeclaredTypes.fieldsBelowJdk(type)
+                .filter(field -> field.getType().getName().startsWith("org.eclipse.persistence."))
+                .filter(field -> DeclaredTypes.hierarchy(field.getType()).stream()
+                        .anyMatch(each -> each.getName().equals(VALUE_HOLDER)))
+                .filter(field -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible())
+                .toList();
+    }
+
+    private static Set<Object> newIdentitySet() {
+        return Collections.newSetFromMap(new IdentityHashMap<>());
+    }
+}
