@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 import jakarta.ws.rs.RuntimeType;
 import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.MessageBodyWriter;
@@ -151,6 +152,8 @@ record QuarkusResponse(ResteasyReactiveRequestContext context, ThreadSetupAction
     @Override
     public void allowExceptionMapping() {
         context.setAbortHandlerChainStarted(false);
+        // The writer of the method's result would write the error, too. JAXB would wrap a problem document in XML.
+        context.setEntityWriter(null);
     }
 
     @Override
@@ -229,6 +232,10 @@ record QuarkusResponse(ResteasyReactiveRequestContext context, ThreadSetupAction
             MessageBodyWriter<Object> writer, Object entity, Type generic, MediaType mediaType, OutputStream body)
             throws IOException {
         ServerHttpResponse response = Reflection.proxy(ServerHttpResponse.class, (self, method, arguments) -> {
+            if (method.getName().equals("getAllResponseHeaders")) {
+                // The JAXB writer reads the content type from the headers.
+                return List.of(Map.entry(HttpHeaders.CONTENT_TYPE, mediaType.toString()));
+            }
             body.write(wholeBody(method, arguments).orElseThrow());
             return self;
         });

@@ -3,6 +3,8 @@
 package io.idempotent.jaxrs.internal.platform;
 
 import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.NameBinding;
@@ -32,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Workaround(product = "Jersey, RESTEasy, Quarkus REST", versions = "3.1, 6.2, 3.33", test = "ServerSuite#sameResponses")
 public record RegisteredProviders(List<Class<?>> filters, List<Class<?>> writers) {
+    private static final Pattern MAPPERS = Pattern.compile("[\\w.]+\\.(ObjectMapper|Jsonb|JsonbConfig)");
 
     /**
      * Returns the providers that are known at startup. A feature can register more later.
@@ -123,10 +127,39 @@ public record RegisteredProviders(List<Class<?>> filters, List<Class<?>> writers
     private static List<Class<?>> writerBeans() {
         Pattern contracts = Pattern.compile(
                 "[\\w.]+\\.(MessageBodyWriter|ContextResolver|(ObjectMapper|Jsonb|JsonbConfig)(Customizer)?)(<.*)?");
-        return beans().filter(
-                        bean -> bean.getTypes().stream().map(Type::getTypeName).anyMatch(contracts.asMatchPredicate()))
+        List<Bean<?>> all = beans().filter(bean -> hasType(bean, contracts)).toList();
+        List<Class<?>> used = all.stream()
+                .filter(bean -> !isSecondMapper(bean))
                 .<Class<?>>map(Bean::getBeanClass)
                 .toList();
+        Stream<Class<?>> passedOn = all.stream()
+                .filter(bean -> isSecondMapper(bean) && used.stream().anyMatch(type -> injects(type, bean)))
+                .map(Bean::getBeanClass);
+        return Stream.concat(used.stream(), passedOn).toList();
+    }
+
+    private static boolean hasType(Bean<?> bean, Pattern names) {
+        return bean.getTypes().stream().map(Type::getTypeName).anyMatch(names.asMatchPredicate());
+    }
+
+    /** Quarkus writes responses only with the default mapper, and not with one that has a qualifier of its own. */
+    private static boolean isSecondMapper(Bean<?> bean) {
+        return hasType(bean, MAPPERS) && bean.getQualifiers().stream().noneMatch(Default.class::isInstance);
+    }
+
+    /** Returns whether a field or parameter of the class has a qualifier of the bean. ArC lists no injection points. */
+    private static boolean injects(Class<?> type, Bean<?> bean) {
+        return Runtimes.applicationClasses(type)
+                .flatMap(RegisteredProviders::listFieldsAndParameters)
+                .flatMap(place -> Stream.of(place.getAnnotations()))
+                .anyMatch(mark -> !(mark instanceof Any) && bean.getQualifiers().contains(mark));
+    }
+
+    private static Stream<AnnotatedElement> listFieldsAndParameters(Class<?> type) {
+        Stream<Executable> executables =
+                Stream.concat(Stream.of(type.getDeclaredMethods()), Stream.of(type.getDeclaredConstructors()));
+        return Stream.concat(
+                Stream.of(type.getDeclaredFields()), executables.flatMap(each -> Stream.of(each.getParameters())));
     }
 
     /**

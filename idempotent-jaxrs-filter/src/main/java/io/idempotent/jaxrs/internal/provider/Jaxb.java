@@ -38,15 +38,19 @@ public final class Jaxb {
         return subtype.equals("xml") || subtype.endsWith("+xml");
     }
 
+    /** Returns whether an entity is one for JAXB, or a collection or array of those. It iterates the entity. */
+    public static boolean binds(Object entity) {
+        return streamRoots(entity).allMatch(root -> isBound(root.getClass()));
+    }
+
     /**
-     * Returns whether an entity is one for JAXB, and is still the same after JAXB has written it. It may not be if it
+     * Returns whether an entity is still the same after JAXB has written it. It may not be if it
      * has a stream, an attachment or a collection of the application's own, which may wrap a cursor. Nor may it be if it
      * has a callback such as {@code beforeMarshal}, whose purpose is to change it.
      */
     public static boolean leavesWhole(Object entity) {
         return !EntityGraph.isWrittenOnce(entity)
                 && !EntityGraph.contains(entity, Jaxb::mayBeConsumed)
-                && streamRoots(entity).allMatch(root -> isBound(root.getClass()))
                 && EntityGraph.classes(entity).stream().noneMatch(Jaxb::hasCallback);
     }
 

@@ -51,7 +51,12 @@ record EntityWriter(
 
     /** Returns whether the runtime has a writer that serializes arbitrary objects in the given content type. */
     boolean takesAnything(MediaType mediaType) {
-        return isWrittenByRuntime(new Anything(), Anything.class, mediaType);
+        return !usesJaxbForAnyClass(mediaType) && isWrittenByRuntime(new Anything(), Anything.class, mediaType);
+    }
+
+    /** A runtime with {@link DirectWriters} accepts every class for XML, but uses JAXB, with its callbacks. */
+    private boolean usesJaxbForAnyClass(MediaType mediaType) {
+        return direct.isPresent() && Jaxb.isXml(mediaType);
     }
 
     /** Returns the status and headers that the runtime's own annotations on the resource method set, if it has any. */
@@ -116,9 +121,17 @@ record EntityWriter(
                 || entity instanceof Boolean
                 || entity instanceof Character
                 || entity instanceof JsonValue
-                || (writer.isWriteable(Anything.class, Anything.class, resource.annotations(), mediaType)
-                        && !EntityGraph.isWrittenOnce(entity))
-                || (Jaxb.isXml(mediaType) && Jaxb.leavesWhole(entity));
+                || leavesObjectWhole(entity, writer, mediaType);
+    }
+
+    private boolean leavesObjectWhole(Object entity, MessageBodyWriter<?> writer, MediaType mediaType) {
+        if (usesJaxbForAnyClass(mediaType)) {
+            return Jaxb.leavesWhole(entity);
+        }
+        if (writer.isWriteable(Anything.class, Anything.class, resource.annotations(), mediaType)) {
+            return !EntityGraph.isWrittenOnce(entity);
+        }
+        return Jaxb.isXml(mediaType) && Jaxb.leavesWhole(entity) && Jaxb.binds(entity);
     }
 
     /** A buffer that throws an exception when its content would exceed a limit. */

@@ -52,7 +52,7 @@ public final class HiddenFieldCases {
     }
 
     /** Says who hides the salary, and names the method that it belongs to. */
-    enum Hider {
+    public enum Hider {
         NOBODY("provided"),
         FILTER("provided"),
         ENVELOPE("provided"),
@@ -118,7 +118,7 @@ public final class HiddenFieldCases {
     }
 
     /** Says when the duplicate arrives. */
-    enum Moment {
+    public enum Moment {
         AFTER_RESPONSE,
         DURING_FILTERS,
         AFTER_FILTER_THREW,

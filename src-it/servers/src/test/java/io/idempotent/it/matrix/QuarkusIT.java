@@ -81,7 +81,10 @@ class QuarkusIT extends ServerSuite {
                     .containsOnlyOnce("IDEMPOTENT-480 net.gateway.Redactions$Blanking");
             ResponseComparison declared =
                     new ResponseComparison(http, level, "declared", List.of("optional", "argument"));
+            ResponseComparison xml = new ResponseComparison(http, level, "xml", List.of("optional", "argument"));
             assertAll(
+                    () -> xml.assertSame(true, "entity", "response", "element", "unannotated"),
+                    () -> xml.assertSame(false, "callback", "cursor"),
                     () -> ResponseComparison.assertStandardShapes(http, level),
                     () -> declared.assertSame(true, "created"),
                     () -> declared.assertRetries("created"),
@@ -93,6 +96,7 @@ class QuarkusIT extends ServerSuite {
                             .assertSame(true, "entity", "response"),
                     () -> new ResponseComparison(http, level, "uni", List.of("header", "optional", "token", "argument"))
                             .assertSame(true, methods));
+            assertThat(jackson.log()).doesNotContain("ImportMapper");
         }
     }
 

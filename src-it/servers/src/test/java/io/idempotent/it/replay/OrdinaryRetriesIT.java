@@ -3,15 +3,19 @@
 package io.idempotent.it.replay;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 import io.idempotent.it.archive.Applications;
 import io.idempotent.it.hidden.HiddenFieldCases;
+import io.idempotent.it.hidden.HiddenFieldCases.Hider;
+import io.idempotent.it.hidden.HiddenFieldCases.Moment;
 import io.idempotent.it.hidden.Wire;
 import io.idempotent.it.ordinary.OrdinaryCases;
 import io.idempotent.it.ordinary.OrdinaryCases.Sent;
@@ -81,7 +85,8 @@ class OrdinaryRetriesIT {
             List<Sent> firsts;
             try (ServerUnderTest server = new QuarkusServer("Quarkus retries", Jdk.from(17), "jackson")) {
                 server.start(environment, List.of(application));
-                firsts = assertNoBreach(server, application);
+                firsts = new ArrayList<>(assertNoBreach(server, application));
+                firsts.addAll(assertNoBreachInXmlOfQuarkus(server, application));
             }
             try (ServerUnderTest server = new QuarkusServer("Quarkus retries other", Jdk.from(17), "jackson")) {
                 server.start(environment, List.of(application));
@@ -91,6 +96,36 @@ class OrdinaryRetriesIT {
                         .isEmpty();
             }
         }
+    }
+
+    /** Quarkus cannot write a list or an array as XML. */
+    private static List<Sent> assertNoBreachInXmlOfQuarkus(ServerUnderTest server, Deployment application) {
+        Set<ResponseKind> lists = Set.of(ResponseKind.XML_LIST, ResponseKind.XML_EMPTY_LIST, ResponseKind.XML_ARRAY);
+        OrdinaryCases cases = new OrdinaryCases(client(server, application), server::log);
+        List<Sent> firsts = OrdinaryCases.xmlCases(STEP).stream()
+                .filter(one -> !lists.contains(one.kind()))
+                .map(cases::first)
+                .toList();
+
+        assertThat(firsts).flatMap(cases::breaches).isEmpty();
+        assertThat(HiddenFieldCases.xmlCases(STEP))
+                .filteredOn(OrdinaryRetriesIT::appliesToQuarkus)
+                .flatMap(new HiddenFieldCases(client(server, application), DefaultsLevel.NEWEST)::breaches)
+                .isEmpty();
+        return firsts;
+    }
+
+    /**
+     * Quarkus writes no list, and cannot read a {@code JAXBElement} back for another caller. The application also has a
+     * filter that reads state, so a {@code Response} with a declared adapter is not complete at the commit.
+     */
+    private static boolean appliesToQuarkus(HiddenFieldCases.Case one) {
+        boolean awaitsResponse = one.hider() == Hider.DECLARED_XML_ADAPTER
+                && one.result().equals("response")
+                && one.moment() == Moment.AFTER_COMMIT;
+        return one.hider() != Hider.XML_ADAPTER_IN_LIST
+                && one.hider() != Hider.XML_ADAPTER_IN_ELEMENT
+                && !awaitsResponse;
     }
 
     private static List<Sent> assertNoBreach(ServerUnderTest server, Deployment application) {

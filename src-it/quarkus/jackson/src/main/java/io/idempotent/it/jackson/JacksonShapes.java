@@ -35,7 +35,7 @@ public abstract class JacksonShapes {
     @POST
     @Path("response")
     public Response response(@HeaderParam("Idempotency-Key") String id) {
-        return Response.ok(Staff.MAPPED).build();
+        return Response.ok(Staff.MAPPED, "application/json").build();
     }
 
     @POST

@@ -35,7 +35,8 @@ public abstract class UniShapes {
     @POST
     @Path("response")
     public Uni<Response> response(@HeaderParam("Idempotency-Key") String id) {
-        return Uni.createFrom().item(Response.ok(Staff.MAPPED).build());
+        return Uni.createFrom()
+                .item(Response.ok(Staff.MAPPED, "application/json").build());
     }
 
     @POST
