@@ -187,6 +187,33 @@ public class XmlReplayTest {
         }
     }
 
+    /** Binds {@link Tracing}. */
+    @NameBinding
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Traced {}
+
+    /** Reads state, and never touches the body. */
+    @Provider
+    @Traced
+    public static class Tracing implements ContainerResponseFilter {
+        private static final ThreadLocal<String> TRACE = new ThreadLocal<>();
+
+        @Override
+        public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+            response.getHeaders().putSingle("X-Trace", String.valueOf(TRACE.get()));
+        }
+    }
+
+    /** Has a getter that reads state. A deserialized ticket has another id. */
+    @RepeatableProvider
+    public static class LocalizedTicket extends ResponseKind.Ticket {
+        private static final ThreadLocal<String> LANGUAGE = new ThreadLocal<>();
+
+        public String getLanguage() {
+            return String.valueOf(LANGUAGE.get());
+        }
+    }
+
     /** Has its content only for the first reader, and no field that shows a stream. */
     static final class Download implements DataSource {
         private String content = "scan";
@@ -280,6 +307,14 @@ public class XmlReplayTest {
         @Produces({"application/xml;qs=0.5", "application/json"})
         public Receipt rankJsonFirst(@HeaderParam(KEY) String key) {
             return new Receipt();
+        }
+
+        @POST
+        @Path("json/traced")
+        @Produces("application/json")
+        @Traced
+        public LocalizedTicket trace(@HeaderParam(KEY) String key) {
+            return new LocalizedTicket();
         }
 
         @POST
@@ -391,6 +426,19 @@ public class XmlReplayTest {
             assertThat(retry(node, counted.path(), counted.key())).contains("answer-gone");
             assertThat(node.log())
                     .containsPattern("IDEMPOTENT-482.*has a JAXB callback")
+                    .doesNotContain("warning 480");
+        }
+    }
+
+    @Test
+    void filterThatCouldControlASerializer_isNamedAsTheCause() throws Exception {
+        try (RetryNode node = startOrders()) {
+            Crashed first = crash(node, "json/traced");
+
+            assertThat(retry(node, first.path(), first.key())).contains("answer-gone");
+            assertThat(node.log())
+                    .containsPattern(
+                            "IDEMPOTENT-482.*filters are \\S*Tracing, and the serializers are \\S*LocalizedTicket")
                     .doesNotContain("warning 480");
         }
     }
