@@ -11,6 +11,7 @@ import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.core.Response;
 
 import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.jaxrs.internal.replay.Exchange;
 import io.idempotent.jaxrs.internal.replay.Resource;
 import io.idempotent.jaxrs.internal.replay.ResponsePipeline;
 import io.idempotent.jaxrs.internal.replay.ResponseStatus;
@@ -64,10 +65,12 @@ final class ArgumentKeyFilter implements ContainerRequestFilter {
     @Override
     public void filter(ContainerRequestContext request) {
         Beans known = lookUpBeans();
-        known.ofResults()
-                .or(known::operation)
-                .ifPresent(operation -> operation.offer(pipeline.open(
-                        request, operation, STATUSES, false, pending -> trackAttempt(pending, known), () -> {})));
+        known.ofResults().or(known::operation).ifPresent(operation -> {
+            Exchange exchange = pipeline.open(
+                    request, operation, STATUSES, false, pending -> trackAttempt(pending, known), () -> {});
+            known.present().respondsThrough(exchange);
+            operation.offer(exchange);
+        });
     }
 
     private void trackAttempt(PendingAnswer pending, Beans known) {

@@ -2,15 +2,19 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs;
 
+import java.util.Optional;
+
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.RequestScoped;
 
+import io.idempotent.jaxrs.internal.replay.Exchange;
 import io.idempotent.spi.RunningRequests;
 
 /** Holds whether the current request has begun an attempt, and the tasks that must run when its request scope ends. */
 @RequestScoped
 class CurrentRequest {
     private volatile boolean isBegun;
+    private volatile Optional<Exchange> exchange = Optional.empty();
     private volatile Runnable cleanup = () -> {};
     private volatile Runnable afterCleanup = () -> {};
 
@@ -20,6 +24,16 @@ class CurrentRequest {
      */
     boolean isBegun() {
         return isBegun;
+    }
+
+    /** Registers the exchange that may store this request's response. */
+    void respondsThrough(Exchange current) {
+        exchange = Optional.of(current);
+    }
+
+    /** Reports that the library responds with a rejection that asks the client to retry. */
+    void asksForRetry() {
+        exchange.ifPresent(Exchange::markRejected);
     }
 
     void begins() {

@@ -44,7 +44,19 @@ public class IdempotencyExceptionMapper implements ExceptionMapper<IdempotencyEx
         if (exception.refusal().status() == Response.Status.INTERNAL_SERVER_ERROR.getStatusCode()) {
             LOG.log(System.Logger.Level.ERROR, cause(exception));
         }
+        if (exception.refusal().retryAfter().isPresent()) {
+            preventStoring();
+        }
         return acknowledgeIfInDoubt(exception).orElseGet(() -> Rejections.of(exception, problemBase()));
+    }
+
+    /** Keeps this response from being replayed, because a replay would tell the client to retry for ever. */
+    private static void preventStoring() {
+        try {
+            CDI.current().select(CurrentRequest.class).get().asksForRetry();
+        } catch (ContextNotActiveException elsewhere) {
+            // An asynchronous method has failed on another thread. Its attempt has seen the exception itself.
+        }
     }
 
     /**

@@ -122,6 +122,7 @@ final class IdempotentRequestFilter implements ContainerRequestFilter {
             Beginning beginning = operation.begin(read.request(), exchange.format());
             if (beginning.pending().isPresent()) {
                 body.giveTo(request);
+                known.present().respondsThrough(exchange);
                 exchange.begun(beginning.pending().get());
                 begun = true;
             } else {

@@ -6,10 +6,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.idempotent.IdempotencyException;
 import io.idempotent.internal.protocol.attempt.Attempt;
 import io.idempotent.internal.protocol.attempt.OutcomeRecorder;
 import io.idempotent.internal.protocol.call.CallDriver.Caller;
 import io.idempotent.internal.protocol.state.AttemptState;
+import io.idempotent.internal.protocol.state.CallState;
 import io.idempotent.internal.protocol.state.CompletionDecision;
 import io.idempotent.internal.protocol.state.CompletionDecision.Action;
 import io.idempotent.internal.protocol.state.CompletionDecision.CallerResult;
@@ -120,9 +122,23 @@ public final class RequestAttempt implements PendingAnswer {
     }
 
     private void record(Response response) {
-        CompletionDecision decision = recorder.responded(attempt, response);
+        boolean isRejection = !response.is(Kind.SUCCESS)
+                && attempt.state().call() instanceof CallState.Threw threw
+                && asksForRetry(threw);
+        CompletionDecision decision = recorder.responded(attempt, isRejection ? response.unstored() : response);
         if (decision.action() == Action.FINISH && decision.caller() == CallerResult.LEASE_LOST) {
             CallDriver.require(attempt, decision.caller());
         }
+    }
+
+    /**
+     * Returns whether the call has failed because the library has rejected it, or a call within it, for the moment. A
+     * replay of the response would tell the client to retry for ever.
+     */
+    private static boolean asksForRetry(CallState.Threw threw) {
+        return !threw.type().isReplayed()
+                && Problem.causes(threw.failure())
+                        .anyMatch(cause -> cause instanceof IdempotencyException rejection
+                                && rejection.refusal().retryAfter().isPresent());
     }
 }

@@ -60,7 +60,7 @@ public sealed interface CallState {
         CHECKED,
         UNCHECKED;
 
-        boolean isReplayed() {
+        public boolean isReplayed() {
             return this == REPLAYED || this == REPLAYED_TIMEOUT;
         }
 

@@ -55,7 +55,14 @@ public sealed interface ResponseState {
     record Response(Optional<PendingAnswer.Kind> status, Optional<Bytes> content) {
         public static final Response NONE = new Response(Optional.empty(), Optional.empty());
 
-        boolean is(PendingAnswer.Kind kind) {
+        /** Returns this response as one that is never stored, even if {@code replayStatuses} lists its status. */
+        public Response unstored() {
+            Optional<PendingAnswer.Kind> unlisted =
+                    is(PendingAnswer.Kind.LISTED) ? Optional.of(PendingAnswer.Kind.UNAVAILABLE) : status;
+            return new Response(unlisted, Optional.empty());
+        }
+
+        public boolean is(PendingAnswer.Kind kind) {
             return status.equals(Optional.of(kind));
         }
     }

@@ -72,6 +72,11 @@ public final class Exchange implements ServedRequest {
         return new Duplicate(facts, stored, onResponse::set).replay();
     }
 
+    /** Reports that the response is a rejection of the library that asks for a retry, and so must not be stored. */
+    public void markRejected() {
+        first.markRejected();
+    }
+
     void beforeFilters(ContainerResponseContext response) {
         Function<ContainerResponseContext, Optional<ResponseHooks>> create = onResponse.getAndSet(null);
         if (create != null) {
