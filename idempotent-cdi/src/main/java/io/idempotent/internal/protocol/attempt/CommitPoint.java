@@ -17,6 +17,7 @@ import io.idempotent.internal.protocol.state.CallState;
 import io.idempotent.internal.protocol.state.CompletionDecision.CommitStep;
 import io.idempotent.internal.protocol.state.CompletionPolicy;
 import io.idempotent.internal.protocol.state.MethodState;
+import io.idempotent.internal.protocol.state.ResultState;
 import io.idempotent.internal.protocol.state.ResultState.StoreEntry;
 import io.idempotent.internal.protocol.state.Transaction;
 import io.idempotent.internal.protocol.state.Transaction.End;
@@ -25,6 +26,7 @@ import io.idempotent.internal.protocol.state.TransactionState.Scope;
 import io.idempotent.internal.protocol.store.MisconfiguredStoreException;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.spi.Bytes;
+import io.idempotent.spi.Completion;
 import io.idempotent.spi.PendingAnswer;
 import io.idempotent.spi.Transition;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,12 @@ import org.jspecify.annotations.Nullable;
  * the mark alone, the caller would get a normal result although the writes are lost.
  */
 public final class CommitPoint {
+    private static final String EARLY_COMMIT =
+            "the method, or an interceptor inside the library's, committed the transaction before the result was recorded."
+                    + " Those writes stay, and a duplicate does not run, but it gets no result. Move that commit into an"
+                    + " interceptor with the priority PLATFORM_BEFORE + 100"
+                    + " (docs/special-cases/transactions.md#a-transaction-that-you-commit-yourself).";
+
     private final Supplier<Optional<Transaction>> transactions;
     private final OutcomeRecorder recorder;
 
@@ -114,7 +122,7 @@ public final class CommitPoint {
      * Runs the rest of a call that has claimed its key. It first checks that the claiming transaction is still the
      * current one, since another interceptor may have suspended or ended it.
      */
-    private static @Nullable Object runClaimed(
+    private @Nullable Object runClaimed(
             Attempt attempt, Optional<Transaction> transaction, Callable<? extends @Nullable Object> rest)
             throws Exception {
         Transaction claiming = transaction
@@ -197,7 +205,7 @@ public final class CommitPoint {
                 null);
     }
 
-    private static @Nullable Object runAndComplete(
+    private @Nullable Object runAndComplete(
             Attempt attempt, Supplier<Optional<Transaction>> transaction, Callable<? extends @Nullable Object> rest)
             throws Exception {
         Object result;
@@ -211,7 +219,7 @@ public final class CommitPoint {
         return result;
     }
 
-    private static void completeAfterReturn(Attempt attempt, Transaction transaction, @Nullable Object result) {
+    private void completeAfterReturn(Attempt attempt, Transaction transaction, @Nullable Object result) {
         CallState.Returned exit = attempt.returned(result);
         boolean canCommit = transaction.isActive();
         boolean isOwnResult = attempt.report(AttemptState::methodSkipped).method() instanceof MethodState.Returned;
@@ -222,6 +230,13 @@ public final class CommitPoint {
         if (isOwnResult && canCommit && attempt.policy().rollsBackForStatus(attempt.state(), exit)) {
             attempt.call().operation().logRollbackForStatus();
         }
+        boolean isCommitted = attempt.state().transaction().endedAs(End.COMMITTED);
+        // A method that has begun another transaction since its commit can still lose the writes of that one.
+        boolean isUnfinished =
+                step == CommitStep.STORE_APART && transactions.get().isPresent();
+        if (isCommitted && (step == CommitStep.REJECT || isUnfinished)) {
+            throw rejectEarlyCommit(attempt);
+        }
         if (step == CommitStep.REJECT
                 && !canCommit
                 && !attempt.state().method().runs().isNotDone()) {
@@ -230,6 +245,29 @@ public final class CommitPoint {
         take(step, attempt, transaction, exit);
         if (isOwnResult && canCommit && step != CommitStep.ROLL_BACK) {
             attempt.report(state -> state.accepted(result));
+        }
+    }
+
+    private static TransactionLostException rejectEarlyCommit(Attempt attempt) {
+        attempt.warnings().once(Message.RETURNED_BUT_ROLLED_BACK, EARLY_COMMIT + " This is logged once");
+        return new TransactionLostException(attempt.operationName(), EARLY_COMMIT, null);
+    }
+
+    /**
+     * Serializes the result of a method that has committed its transaction itself. A reserved key gets that result when
+     * its attempt ends. A claim has committed without a result, so its record is amended now.
+     */
+    private static void storeApart(Attempt attempt, CallState exit) {
+        ResultState serialized = OutcomeSerializer.serialized(attempt, exit);
+        if (attempt.report(state -> state.serialized(serialized)).key() == Ownership.CLAIMED) {
+            attempt.completion()
+                    .flatMap(Completion::outcome)
+                    .map(outcome -> attempt.store().amendApart(attempt.hold(), outcome))
+                    .filter(reply -> reply != Transition.APPLIED)
+                    .ifPresent(failed -> attempt.warnings()
+                            .each(
+                                    Message.RESULT_NOT_STORED,
+                                    "Duplicates of this call will get no result. The store did not take it."));
         }
     }
 
@@ -257,6 +295,7 @@ public final class CommitPoint {
                 case WRITE_RESULT -> writeResult(attempt, transaction, ((CallState.Returned) exit).result());
                 case WRITE_FAILURE -> write(attempt, OutcomeSerializer.failure(attempt, (CallState.Threw) exit));
                 case WRITE_RELEASE -> write(attempt, OutcomeSerializer.release(attempt));
+                case STORE_APART -> storeApart(attempt, exit);
                 case ROLL_BACK -> transaction.setRollbackOnly();
                 case REJECT -> throw lostAfterReturn(attempt);
                 case NOTHING -> {

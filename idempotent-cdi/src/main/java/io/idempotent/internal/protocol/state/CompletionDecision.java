@@ -108,6 +108,8 @@ public record CompletionDecision(Action action, CallerResult caller, Optional<Ou
         WRITE_FAILURE,
         /** Write to the key's record that the key is released, so that a retry runs the method. */
         WRITE_RELEASE,
+        /** Let the result through, and store it outside the transaction, which the method has already committed. */
+        STORE_APART,
         /** Write nothing to the key's record. What happens to the key is decided when the transaction has ended. */
         NOTHING,
         /** Mark the transaction for rollback, and let the result or exception through. */

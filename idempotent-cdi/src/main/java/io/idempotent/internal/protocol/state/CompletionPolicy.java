@@ -101,10 +101,8 @@ public record CompletionPolicy(
                     : CommitStep.ROLL_BACK;
         }
         if (!canCommit) {
-            // The transaction can no longer commit. The container would roll it back and still return the method's
-            // result, so a successful result is replaced by an exception.
             boolean claimsSuccess = isOwnResult && ((CallState.Returned) exit).status() == PendingAnswer.Kind.SUCCESS;
-            return claimsSuccess ? CommitStep.REJECT : CommitStep.NOTHING;
+            return claimsSuccess ? chooseForSuccessWithoutTransaction(state) : CommitStep.NOTHING;
         }
         if (exit instanceof CallState.Threw threw) {
             // If a circuit breaker or a validation kept the method from starting, there is no effect, and the key is
@@ -125,6 +123,16 @@ public record CompletionPolicy(
             case NOT_DONE -> CommitStep.WRITE_RELEASE;
             case UNKNOWN -> CommitStep.NOTHING;
         };
+    }
+
+    /**
+     * If the transaction can only roll back, the container would still return the method's result, so an exception
+     * replaces that result. If the method has committed the transaction itself, its result is true. But a crash could
+     * have separated its writes from the record, which only {@code RETRY} accepts.
+     */
+    private CommitStep chooseForSuccessWithoutTransaction(AttemptState state) {
+        boolean isAccepted = recovery == Recovery.RETRY && state.transaction().endedAs(End.COMMITTED);
+        return isAccepted ? CommitStep.STORE_APART : CommitStep.REJECT;
     }
 
     /**
@@ -236,7 +244,7 @@ public record CompletionPolicy(
 
     private Action chooseAfterCommit(AttemptState state) {
         Optional<StoreEntry> entry = state.result().latest();
-        if (entry.isEmpty()) {
+        if (entry.isEmpty() || state.result() instanceof ResultState.Serialized) {
             // The transaction committed, but no outcome was written to the record. That has one of two causes. Either
             // the returned HTTP status does not show whether the call took effect, so nothing could be recorded. Or the
             // method committed the transaction itself, before the library could write the result; the call is then
