@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
@@ -44,7 +45,11 @@ final class LockCluster implements AutoCloseable {
         library.add(new LockUnderTest("Redis alone", List.of(startRedisNode(redis), startRedisNode(redis))));
         for (String product : Selection.databases()) {
             DatabaseUnderTest server = closeLater(InboxPart.start(product));
-            library.addAll(startDatabaseLocks(server));
+            String database = server.createDatabase();
+            List<SeContainer> nodes = List.of(startDatabaseNode(server, database), startDatabaseNode(server, database));
+            library.add(onEach(nodes, server.name(), LockCluster::inOwnTransaction));
+            library.add(onEach(nodes, server.name() + ", joined", LockCluster::joined));
+            rivals.add(onEach(nodes, "`SELECT … FOR UPDATE` on " + server.name(), LockCluster::rowLock));
             if (server instanceof PostgresUnderTest) {
                 rivals.add(startSpringLock(server));
             }
@@ -60,13 +65,9 @@ final class LockCluster implements AutoCloseable {
         return LockUnderTest.ofLibrary(work -> lock.run("alone", work));
     }
 
-    private List<LockUnderTest> startDatabaseLocks(DatabaseUnderTest server) throws SQLException {
-        String database = server.createDatabase();
-        SeContainer first = startDatabaseNode(server, database);
-        SeContainer second = startDatabaseNode(server, database);
-        return List.of(
-                new LockUnderTest(server.name(), List.of(inOwnTransaction(first), inOwnTransaction(second))),
-                new LockUnderTest(server.name() + ", joined", List.of(joined(first), joined(second))));
+    private static LockUnderTest onEach(
+            List<SeContainer> nodes, String name, Function<SeContainer, LockUnderTest.Node> access) {
+        return new LockUnderTest(name, nodes.stream().map(access).toList());
     }
 
     private SeContainer startDatabaseNode(DatabaseUnderTest server, String database) throws SQLException {
@@ -86,6 +87,12 @@ final class LockCluster implements AutoCloseable {
         DatabaseLock lock = node.select(DatabaseLock.class).get();
         TransactionalCaller caller = node.select(TransactionalCaller.class).get();
         return LockUnderTest.ofLibrary(work -> caller.run(() -> lock.run("joined", work)));
+    }
+
+    private static LockUnderTest.Node rowLock(SeContainer node) {
+        return new RowLock(
+                node.select(TransactionalCaller.class).get(),
+                node.select(DataSource.class).get());
     }
 
     private LockUnderTest.Node startRedissonNode(RedisUnderTest redis) {

@@ -5,7 +5,10 @@ package io.idempotent.it.bench;
 import java.time.Duration;
 import java.util.List;
 
-/** Measures the throughput of one contended lock, beside Redisson's {@code RLock} and Spring's {@code JdbcLockRegistry}. */
+/**
+ * Measures the throughput of one contended lock, beside Redisson's {@code RLock}, Spring's {@code JdbcLockRegistry} and
+ * {@code SELECT ... FOR UPDATE}.
+ */
 final class LocksPart implements Part {
     /** Six are the fewest rounds that have a 95 % interval. */
     private static final int ROUNDS = 6;
