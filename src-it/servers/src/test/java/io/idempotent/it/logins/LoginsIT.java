@@ -17,8 +17,10 @@ import io.idempotent.it.logins.Client.Reply;
 import io.idempotent.it.scenarios.logins.Account;
 import io.idempotent.it.scenarios.logins.InvoiceResource;
 import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.GlassFishServer;
 import io.idempotent.it.server.HelidonServer;
 import io.idempotent.it.server.OpenLibertyServer;
+import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
@@ -53,18 +55,37 @@ class LoginsIT {
     }
 
     @Test
+    void payaraMicro6() {
+        testWars(new PayaraMicroServer("Payara Micro 6 logins", "payara-micro", Jdk.from(17)), ServerRule.values());
+    }
+
+    @Test
+    void payaraMicro7() {
+        testWars(new PayaraMicroServer("Payara Micro 7 logins", "payara-micro-7", Jdk.from(21)), ServerRule.values());
+    }
+
+    @Test
+    void glassFish() {
+        testWars(new GlassFishServer("GlassFish logins", Jdk.from(17)), ServerRule.values());
+    }
+
+    @Test
     void wildFly() {
         testWars(new WildFlyServer("WildFly logins", "wildfly", Jdk.from(17)).withJakartaSecurity());
     }
 
-    /** On Open Liberty, one application with Jakarta Security turns JWTs off for all others. */
     @Test
-    void openLibertyWithBasic() {
-        Deployment basic = LoginWars.withBasic(settings());
-        try (ServerProcess server = new OpenLibertyServer("Liberty Basic logins", Jdk.from(17))) {
-            server.start(Map.of(), List.of(basic));
-            assertLogins(server, Map.of(Login.BASIC, basic, Login.OWN_FILTER, basic));
-        }
+    void wildFlyPreview() {
+        testWars(new WildFlyServer("WildFly Preview logins", "wildfly-preview", Jdk.from(21)).withJakartaSecurity());
+    }
+
+    @Test
+    void openLiberty() {
+        // Without a key store, the feature starts, but ignores all tokens.
+        String jwt = """
+                <featureManager><feature>mpJwt-2.1</feature></featureManager>
+                <keyStore id="defaultKeyStore" password="password-of-the-test"/>""";
+        testWars(new OpenLibertyServer("Liberty logins", Jdk.from(17), jwt));
     }
 
     @Test
@@ -115,41 +136,44 @@ class LoginsIT {
     }
 
     /**
-     * Release 1.9.0 has stored the records of lazily authenticated users under the guests' keys. So the upgrade must wait
-     * until no retry is pending, unless the method's annotation has made Quarkus authenticate.
+     * Follows the step of {@code UPGRADING.md}. Release 1.9.0 has stored the records of lazily authenticated users under
+     * the guests' keys, unless the method's annotation made Quarkus authenticate.
      */
     @Test
     void quarkusLazyUpgrade(@TempDir Path directory) {
         Map<String, String> environment = quarkusEnvironment("jdbc:h2:" + directory.resolve("shop") + ";WRITE_DELAY=0");
         String open = "orders/unannotated/header";
         String secured = "orders/roles-allowed/header";
-        Reply pending;
-        Reply pendingOfSecured;
+        Reply early;
+        Reply earlyOfSecured;
+        String earlyToken;
         try (ServerProcess released = quarkus("logins-released")) {
             released.start(environment, List.of(AT_ROOT));
             Client ann = user(released, Account.ANN);
-            Reply finished = ann.post(open, "finished");
-            assertThat(ann.post(open, "finished"))
-                    .as("a retry that the upgrade waits for")
-                    .isEqualTo(replayOf(finished));
-            assertThat(user(released, Account.BOB).post(open, "finished"))
+            early = ann.post(open, "early");
+            earlyOfSecured = ann.post(secured, "early");
+            earlyToken = ann.fetchToken("idempotent/token");
+            assertThat(user(released, Account.BOB).post(open, "early"))
                     .as("the fault of 1.9.0")
-                    .isEqualTo(replayOf(finished));
-            pending = ann.post(open, "pending");
-            pendingOfSecured = ann.post(secured, "pending");
+                    .isEqualTo(replayOf(early));
+
+            ann.post("orders/pause", "");
+            assertThat(ann.post(open, "early")).as("a retry during the pause").isEqualTo(replayOf(early));
+            assertThat(ann.post(open, "paused").status()).isEqualTo(503);
         }
         try (ServerProcess upgraded = quarkus("logins-lazy")) {
             upgraded.start(environment, List.of(AT_ROOT));
             Client ann = user(upgraded, Account.ANN);
-            Reply later = ann.post(open, "later");
-            assertThat(ann.post(open, "later")).isEqualTo(replayOf(later));
-            assertThat(ann.post(secured, "pending")).isEqualTo(replayOf(pendingOfSecured));
-            assertThat(ann.post(open, "pending"))
-                    .as("a retry that the upgrade has not waited for")
-                    .matches(again -> again.status() == 200 && !again.body().equals(pending.body()), "runs again");
-            assertThat(Client.guest(upgraded.address(AT_ROOT)).post(open, "pending"))
+            Reply afterPause = ann.post(open, "paused");
+            assertThat(ann.post(open, "paused")).isEqualTo(replayOf(afterPause));
+            assertThat(ann.post(secured, "early")).isEqualTo(replayOf(earlyOfSecured));
+            assertThat(ann.post("orders/unannotated/token", earlyToken).body()).contains("token-invalid");
+            assertThat(ann.post(open, "early"))
+                    .as("a retry that the pause has not waited for")
+                    .matches(again -> again.status() == 200 && !again.body().equals(early.body()), "runs again");
+            assertThat(Client.guest(upgraded.address(AT_ROOT)).post(open, "early"))
                     .as("a record of 1.9.0 stays a guest's until it expires")
-                    .isEqualTo(replayOf(pending));
+                    .isEqualTo(replayOf(early));
         }
     }
 
