@@ -74,7 +74,8 @@ public class IdempotencyFeature implements DynamicFeature {
                 Resteasy.providers(context, providers).ifPresent(found -> WildFlyJson.warnIfSwitched(found, bridge));
             }
         });
-        if (TokenResource.class.isAssignableFrom(resource.type())) {
+        if (TokenResource.class.isAssignableFrom(resource.type())
+                || RecordsResource.class.isAssignableFrom(resource.type())) {
             LazyAuthenticationFilter.register(context);
         }
         BrowserClientFilters.register(resource, context);

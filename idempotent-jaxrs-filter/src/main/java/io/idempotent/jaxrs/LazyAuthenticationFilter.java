@@ -13,8 +13,9 @@ import io.idempotent.jaxrs.internal.replay.ResponsePipeline;
 
 /**
  * Makes a server that authenticates lazily do so before the library needs the sender in a place where it must not wait:
- * on an event loop, or in the method's transaction. That applies to the token endpoint, and to a method whose key comes
- * from its arguments. {@link IdempotentRequestFilter} needs no such help, because it always runs on a worker thread.
+ * on an event loop, or in the method's transaction. That applies to the library's own resources, and to a method whose
+ * key comes from its arguments. {@link IdempotentRequestFilter} needs no such help, because it always runs on a worker
+ * thread.
  */
 @Priority(ResponsePipeline.INNERMOST - 4)
 final class LazyAuthenticationFilter implements ContainerRequestFilter {

@@ -23,7 +23,7 @@ public final class Sender {
     private final Optional<SecurityContext> security;
 
     private Sender(@Nullable SecurityContext security) {
-        this.security = Optional.ofNullable(security);
+        this.security = Optional.ofNullable(security).map(LazyAuthentication::showIn);
     }
 
     public static Sender of(ContainerRequestContext request) {
@@ -39,8 +39,8 @@ public final class Sender {
      * any thread, including an event loop. Only a request filter may call this method.
      */
     public static void authenticateBeforeNextFilter(ContainerRequestContext request) {
-        if (LazyAuthentication.isPossible()
-                && emptyIfThrown(of(request)::readPrincipal).isEmpty()) {
+        Optional<SecurityContext> security = Optional.ofNullable(request.getSecurityContext());
+        if (emptyIfThrown(() -> security.map(SecurityContext::getUserPrincipal)).isEmpty()) {
             LazyAuthentication.completeBeforeNextFilter(request);
         }
     }

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.core.SecurityContext;
 
 import io.idempotent.internal.bridge.ProductNames;
 
@@ -48,10 +49,20 @@ public final class LazyAuthentication {
 
     /** Waits until the request is authenticated. On an event loop, Quarkus refuses to wait, and nothing happens. */
     public static void complete() {
+        awaitIdentity();
+    }
+
+    /** Returns a context that shows the result of a lazy authentication. Most contexts do that by themselves. */
+    public static SecurityContext showIn(SecurityContext security) {
+        return isPossible() ? IdentityContext.around(security) : security;
+    }
+
+    /** Returns the request's {@code SecurityIdentity}, or empty if Quarkus rejects the credentials or cannot wait. */
+    static Optional<Object> awaitIdentity() {
         try {
-            findAssociation().ifPresent(association -> call(association, "getIdentity"));
+            return findAssociation().map(association -> call(association, "getIdentity"));
         } catch (RuntimeException rejectedOrOnEventLoop) {
-            // The sender stays a guest.
+            return Optional.empty();
         }
     }
 
@@ -67,6 +78,7 @@ public final class LazyAuthentication {
                     .ifPresent(authentication -> new QuarkusRequest(request).continueAfter(authentication));
         } else {
             complete();
+            IdentityContext.install(request);
         }
     }
 
@@ -87,7 +99,7 @@ public final class LazyAuthentication {
                 .map(Instance::get);
     }
 
-    private static Object call(Object target, String method) {
+    static Object call(Object target, String method) {
         return Runtimes.read(target, List.of(method)).orElseThrow();
     }
 }

@@ -126,7 +126,16 @@ class LoginsIT {
 
     @Test
     void quarkusLazyWithResteasyClassic() {
-        try (ServerProcess server = quarkus("logins-classic")) {
+        testResteasyClassic("logins-classic");
+    }
+
+    @Test
+    void quarkusLazyWithServlets() {
+        testResteasyClassic("logins-servlet");
+    }
+
+    private void testResteasyClassic(String module) {
+        try (ServerProcess server = quarkus(module)) {
             server.start(quarkusEnvironment("jdbc:h2:mem:shop"), List.of(AT_ROOT));
             assertAll(
                     () -> assertLogins(server, atRoot(Login.BASIC, Login.JWT, Login.OWN_FILTER)),
