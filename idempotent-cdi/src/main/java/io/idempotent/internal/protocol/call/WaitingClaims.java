@@ -34,31 +34,17 @@ import io.idempotent.spi.Reservation;
  * thread reads, and the call claims its key without that read if it is late.
  */
 final class WaitingClaims {
-    /** An exhausted pool blocks this many background threads, which leaves some for their other work. */
-    private static final int MAX_READS = 2;
-
     /**
-     * A call claims at once if this many other keys await their first read, so that the few reads do not limit the rate
+     * A call claims at once if this many other keys await their first read, so that the reads do not limit the rate
      * of calls. Keys are counted instead of calls, because a burst of duplicates needs its reads.
      */
     private static final int MAX_KEYS_AHEAD = 4;
 
-    private static final Duration QUEUE_TIMEOUT = Duration.ofMillis(100);
-    private static final Duration READ_TIMEOUT = Duration.ofMillis(500);
-
-    /** After a late or failed read, calls claim at once for this time, so that an exhausted pool delays few of them. */
-    private static final Duration BACK_OFF = Duration.ofSeconds(10);
-
-    private final Executor background;
-    private final LongSupplier ticker;
-    private final Semaphore reads = new Semaphore(MAX_READS);
+    private final RecordReads reads;
     private final Queue<Digest> firstReads = new ConcurrentLinkedQueue<>();
-    private final AtomicLong endOfBackOff;
 
-    WaitingClaims(Executor background, LongSupplier ticker) {
-        this.background = background;
-        this.ticker = ticker;
-        this.endOfBackOff = new AtomicLong(ticker.getAsLong());
+    WaitingClaims(RecordReads reads) {
+        this.reads = reads;
     }
 
     static boolean appliesTo(Call call) {
@@ -67,8 +53,7 @@ final class WaitingClaims {
 
     /** Returns the store's reply "in progress" if another call is known to run, so that a claim would be in vain. */
     Optional<Acquisition> runningCall(Call call) {
-        boolean backsOff = ticker.getAsLong() - endOfBackOff.get() < 0;
-        if (backsOff || countKeysAheadOf(call.digest()) >= MAX_KEYS_AHEAD) {
+        if (countKeysAheadOf(call.digest()) >= MAX_KEYS_AHEAD) {
             return Optional.empty();
         }
         firstReads.add(call.digest());
@@ -103,36 +88,17 @@ final class WaitingClaims {
     /** Returns empty if the read fails or is late. */
     private Optional<Acquisition> readCommittedRecord(Call call) {
         CustomStore store = (CustomStore) call.operation().store();
+        return reads.readWithin(RecordReads.PROMPT, store, () -> inspect(store, call));
+    }
+
+    private static Optional<Acquisition> inspect(CustomStore store, Call call) {
         Reservation wanted = call.reservation(Owner.fresh());
         try {
-            if (!reads.tryAcquire(QUEUE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new TimeoutException();
-            }
-            Future<Acquisition> read = CompletableFuture.supplyAsync(() -> inspect(store, wanted), background);
-            Acquisition reply = read.get(READ_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
-            if (!reply.isUnavailable()) {
-                return Optional.of(reply);
-            }
-            backOff();
-        } catch (TimeoutException | ExecutionException noReply) {
-            backOff();
-        } catch (RejectedExecutionException notStarted) {
-            reads.release();
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
-        return Optional.empty();
-    }
-
-    private void backOff() {
-        endOfBackOff.set(ticker.getAsLong() + BACK_OFF.toNanos());
-    }
-
-    private Acquisition inspect(CustomStore store, Reservation wanted) {
-        try {
-            return store.inspectUnreported(wanted.digest(), stored -> wanted.matches(stored, Optional.empty()));
-        } finally {
-            reads.release();
+            Acquisition reply =
+                    store.inspectUnreported(wanted.digest(), stored -> wanted.matches(stored, Optional.empty()));
+            return Optional.of(reply).filter(found -> !found.isUnavailable());
+        } catch (RuntimeException failure) {
+            return Optional.empty();
         }
     }
 

@@ -36,7 +36,7 @@ class LockClaimsTest {
     private static Acquisition claimAfterSeeing(Sighting seen) {
         StagedApplication application = StagedApplication.onDatabase();
         ((StagedDatabase) application.store).inPlaceClaims = Optional.of(new MissingClaims(seen));
-        return new LockClaims(new RecordReads(Runnable::run)).claimToWait(application.call(1), Owner.fresh(), () -> {
+        return new LockClaims(new RecordReads(Runnable::run, application.ticker::advance, application.ticker)).claimToWait(application.call(1), Owner.fresh(), () -> {
             throw new AssertionError("The database claims in place");
         });
     }

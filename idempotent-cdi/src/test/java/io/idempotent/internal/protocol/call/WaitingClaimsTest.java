@@ -181,7 +181,7 @@ class WaitingClaimsTest {
     }
 
     @Test
-    void poolTimeoutOfTheRead_isNoOutage_andTheNextCallDoesNotRead() throws Exception {
+    void poolTimeoutOfTheRead_isNoOutage_andTheNextCallReadsAgain() throws Exception {
         AtomicInteger reads = new AtomicInteger();
         replacedReplies.put("inspect", () -> {
             reads.incrementAndGet();
@@ -191,14 +191,14 @@ class WaitingClaimsTest {
         runTwoFirstCalls();
 
         assertThat(log.warnings()).isEmpty();
-        assertThat(reads).hasValue(1);
+        assertThat(reads).hasValue(2);
     }
 
     /** Each of up to ten calls arrives while all earlier ones still await their reads. */
     @ParameterizedTest
     @CsvSource({"10, 4", "4, 10", "1, 10"})
     void burstOfCalls_skipsTheRead_onlyBehindManyOtherKeys(int keys, int expectedReads) {
-        WaitingClaims claims = new WaitingClaims(read -> application.backgroundExecutor.execute(read), () -> 0);
+        WaitingClaims claims = new WaitingClaims(new RecordReads(read -> application.backgroundExecutor.execute(read), any -> {}, () -> 0));
         AtomicInteger reads = new AtomicInteger();
         application.backgroundExecutor = read -> {
             read.run();
