@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 import io.idempotent.testing.Eventually;
 
 /** A call on a thread of its own. */
-final class Caller<T> {
-    static final Duration TIMEOUT = Duration.ofSeconds(90);
+public final class Caller<T> {
+    public static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final FutureTask<T> result;
     private final Thread thread;
 
-    Caller(Callable<T> call) {
+    public Caller(Callable<T> call) {
         result = new FutureTask<>(call);
         thread = new Thread(result);
         thread.setDaemon(true);
@@ -26,7 +26,7 @@ final class Caller<T> {
     }
 
     /** Returns once the library lets this call wait for its key, or the call has ended. */
-    Caller<T> untilItWaits() {
+    public Caller<T> untilItWaits() {
         return untilItIsIn("Waiters");
     }
 
@@ -40,7 +40,7 @@ final class Caller<T> {
         thread.interrupt();
     }
 
-    boolean hasEnded() {
+    public boolean hasEnded() {
         return result.isDone();
     }
 
@@ -54,7 +54,7 @@ final class Caller<T> {
     }
 
     /** Returns the call's result, or throws its exception. */
-    T get() throws Exception {
+    public T get() throws Exception {
         try {
             return result.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException failed) {

@@ -172,17 +172,18 @@ class LockProgressTest {
         Caller<Integer> failing = pause.holds(() ->
                 call(first, isFirstJoined, stock -> stock.once(article, () -> pause.before(LockProgressTest::fail))));
 
-        List<Optional<Integer>> results = runTogether(
-                race,
-                article,
-                mayDuplicateBeRejected(race, isFirstJoined),
-                pause::release,
-                stock -> stock.once(article, () -> stock.addOne(article)));
+        boolean mayBeRejected = mayDuplicateBeRejected(race, isFirstJoined);
+        Use<Integer> duplicate = stock -> stock.once(article, () -> stock.addOne(article));
+        List<Optional<Integer>> results = runTogether(race, article, mayBeRejected, pause::release, duplicate);
 
         assertThatThrownBy(failing::get).isInstanceOf(IllegalStateException.class);
         List<Integer> totals = results.stream().flatMap(Optional::stream).toList();
-        assertThat(totals).allMatch(total -> total == 1);
-        assertThat(cluster.thirdNode().readTotal(article)).isEqualTo(Math.min(1, totals.size()));
+        // Only a reservation leaves a released row, which every duplicate's snapshot can show in an older state.
+        if (totals.isEmpty() && mayBeRejected && !isFirstJoined) {
+            totals = List.of(call(cluster.stock(0), true, duplicate));
+        }
+        assertThat(totals).containsOnly(1);
+        assertThat(cluster.thirdNode().readTotal(article)).isOne();
     }
 
     static Stream<Race> racesOfJoinedCallers() {
@@ -200,6 +201,9 @@ class LockProgressTest {
                 first.inTransaction(() -> first.once(article, () -> pause.before(() -> first.addOne(article)))));
         boolean mayAbort = setup == Cluster.Setup.SNAPSHOT_ISOLATION && race.before() == Before.READ;
 
+        // Another node's read cannot see the open claim. If that claim commits before this node's own, PostgreSQL
+        // aborts.
+        mayAbort |= database == TestDatabase.POSTGRESQL && cluster.hasSnapshots() && race.nodes() > 1;
         List<Optional<Integer>> results = runTogether(
                 race, article, mayAbort, pause::release, stock -> stock.once(article, LockProgressTest::fail));
 

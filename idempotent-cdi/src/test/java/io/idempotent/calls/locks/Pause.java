@@ -11,7 +11,7 @@ import io.idempotent.testing.Eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Holds a call at one point until the test lets it go on. */
-final class Pause {
+public final class Pause {
     private final CountDownLatch reached = new CountDownLatch(1);
     private final CountDownLatch released = new CountDownLatch(1);
 
@@ -20,14 +20,14 @@ final class Pause {
     }
 
     /** Waits here for {@link #release}, and then does the work. */
-    <T> T before(Callable<T> work) throws Exception {
+    public <T> T before(Callable<T> work) throws Exception {
         reached.countDown();
         await(released);
         return work.call();
     }
 
     /** Starts a call, and returns once it has reached this pause. */
-    <T> Caller<T> holds(Callable<T> call) throws Exception {
+    public <T> Caller<T> holds(Callable<T> call) throws Exception {
         Caller<T> caller = new Caller<>(call);
         Eventually.holds(Caller.TIMEOUT, () -> reached.getCount() == 0 || caller.hasEnded());
         if (reached.getCount() > 0) {
@@ -36,7 +36,7 @@ final class Pause {
         return caller;
     }
 
-    void release() {
+    public void release() {
         released.countDown();
     }
 }

@@ -52,7 +52,11 @@ class StaleWaitersTest {
 
     @BeforeEach
     void start() throws Exception {
-        cluster = new Cluster(database, TransactionIsolation.REPEATABLE_READ, Cluster.Setup.PLAIN);
+        start(TransactionIsolation.REPEATABLE_READ);
+    }
+
+    private void start(TransactionIsolation isolation) throws Exception {
+        cluster = new Cluster(database, isolation, Cluster.Setup.PLAIN);
         stock = cluster.stock(0);
         otherNode = cluster.stock(1);
         article = cluster.newArticle();
@@ -226,6 +230,25 @@ class StaleWaitersTest {
         } else {
             assertThat(waiter.get()).isEqualTo(3);
         }
+    }
+
+    /** At this level, the read in the waiter's transaction locks the holder's row. */
+    @Test
+    void waiterWithoutASecondConnection_givesUpAtSerializable() throws Exception {
+        cluster.close();
+        start(TransactionIsolation.SERIALIZABLE);
+        String other = cluster.newArticle();
+        Reading.PLAIN.addOne(stock, article);
+        Caller<Integer> holder = holdOnOtherNode(Reading.PLAIN);
+        Runnable freePool = cluster.occupyConnections(Cluster.CONNECTIONS - 1);
+
+        Caller<Integer> waiter = waitInTransaction(Reading.PLAIN, () -> stock.addOne(other));
+        freePool.run();
+        held.release();
+
+        assertThat(holder.get()).isEqualTo(2);
+        assertThatThrownBy(waiter::get).isInstanceOf(OperationInProgressException.class);
+        assertThat(log.warnings()).anyMatch(warning -> warning.matches("IDEMPOTENT-730.*SERIALIZABLE.*"));
     }
 
     @Test

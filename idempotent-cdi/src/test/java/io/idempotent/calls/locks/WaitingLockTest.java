@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
@@ -91,41 +90,6 @@ class WaitingLockTest {
             totals.add(caller.get());
         }
         assertThat(totals).isEqualTo(IntStream.rangeClosed(2, 10).boxed().toList());
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void nodeWhoseCallersNeverStop_letsAnotherNodeHaveTheLock(boolean isJoined) throws Exception {
-        String article = usedArticle(stock);
-        AtomicBoolean goesOn = new AtomicBoolean(true);
-        CountDownLatch isBusy = new CountDownLatch(8);
-        Callable<Integer> call = () -> stock.await(article, () -> {
-            isBusy.countDown();
-            return stock.addOne(article);
-        });
-        List<Caller<Integer>> busy = new ArrayList<>();
-        for (int caller = 0; caller < 4; caller++) {
-            busy.add(new Caller<>(() -> {
-                int runs = 0;
-                for (; goesOn.get(); runs++) {
-                    assertThat(isJoined ? stock.inTransaction(call) : call.call())
-                            .isPositive();
-                }
-                return runs;
-            }));
-        }
-        try {
-            Pause.await(isBusy);
-            addOneJoined(otherNode, article);
-        } finally {
-            goesOn.set(false);
-        }
-
-        int runs = 2;
-        for (Caller<Integer> caller : busy) {
-            runs += caller.get();
-        }
-        assertThat(stock.readTotal(article)).isEqualTo(runs);
     }
 
     @ParameterizedTest

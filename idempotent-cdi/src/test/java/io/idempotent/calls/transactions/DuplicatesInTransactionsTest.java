@@ -3,18 +3,11 @@
 package io.idempotent.calls.transactions;
 
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -31,6 +24,8 @@ import io.idempotent.calls.BookingService;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Steps;
 import io.idempotent.calls.Steps.Step;
+import io.idempotent.calls.locks.Caller;
+import io.idempotent.calls.locks.Pause;
 import io.idempotent.calls.transactions.JoinedCallsTest.Facade;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.DatabaseSource;
@@ -59,9 +54,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DuplicatesInTransactionsTest {
     private static final int CONNECTIONS = 6;
-
-    /** This is shorter than the {@code waitLimit}, so that a duplicate which waits in vain fails the test. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(50);
 
     @Parameter(0)
     TestDatabase database;
@@ -155,50 +147,9 @@ class DuplicatesInTransactionsTest {
         application.close();
     }
 
-    /** A call on a thread of its own. */
-    private static final class Caller<T> {
-        private final FutureTask<T> result;
-        private final Thread thread;
-
-        Caller(Callable<T> call) {
-            result = new FutureTask<>(call);
-            thread = new Thread(result);
-            thread.setDaemon(true);
-            thread.start();
-        }
-
-        Caller<T> untilItWaitsOrEnds() {
-            Eventually.holds(
-                    TIMEOUT,
-                    () -> result.isDone()
-                            || Stream.of(thread.getStackTrace())
-                                    .anyMatch(frame -> frame.getClassName().endsWith(".Waiters")));
-            return this;
-        }
-
-        T get() throws Exception {
-            return result.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-        }
-    }
-
-    /** A step that holds its call until the test lets it go on or fail. */
-    private static final class Pause implements Step {
-        private final CountDownLatch reached = new CountDownLatch(1);
-        private final CompletableFuture<Boolean> fails = new CompletableFuture<>();
-
-        @Override
-        public void take() throws Exception {
-            reached.countDown();
-            if (fails.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                throw new IllegalStateException("The first call fails as planned");
-            }
-        }
-
-        <T> Caller<T> holds(Callable<T> call) throws InterruptedException {
-            Caller<T> caller = new Caller<>(call);
-            assertThat(reached.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
-            return caller;
-        }
+    /** Returns a step that holds its call until the pause is released. */
+    private static Step at(Pause pause) {
+        return () -> pause.before(() -> "released");
     }
 
     private Callable<Long> first(Meeting meeting, String intent, Step step) {
@@ -219,7 +170,7 @@ class DuplicatesInTransactionsTest {
                             ? payments.payApart(intent, () -> {})
                             : payments.pay(intent, () -> {});
                 }))
-                .untilItWaitsOrEnds();
+                .untilItWaits();
     }
 
     private static String anyKey() {
@@ -232,9 +183,9 @@ class DuplicatesInTransactionsTest {
         String intent = anyKey();
         Pause pause = new Pause();
         try (LogBook log = LogBook.open()) {
-            Caller<Long> webhook = pause.holds(first(meeting, intent, pause));
+            Caller<Long> webhook = pause.holds(first(meeting, intent, at(pause)));
             Caller<Long> checkout = duplicate(meeting, intent, true);
-            pause.fails.complete(false);
+            pause.release();
 
             assertThat(checkout.get()).isEqualTo(webhook.get());
             assertThat(ledger.rows(intent)).isOne();
@@ -250,12 +201,17 @@ class DuplicatesInTransactionsTest {
     void firstCallFails_oneDuplicateRuns_andTheOtherGetsItsResult(Meeting meeting) throws Exception {
         String intent = anyKey();
         Pause pause = new Pause();
-        Caller<Long> webhook = pause.holds(first(meeting, intent, pause));
+        Caller<Long> webhook = pause.holds(first(
+                meeting,
+                intent,
+                () -> pause.before(() -> {
+                    throw new IllegalStateException("The first call fails as planned");
+                })));
         Caller<Long> checkout = duplicate(meeting, intent, false);
         Caller<Long> secondClick = duplicate(meeting, intent, false);
-        pause.fails.complete(true);
+        pause.release();
 
-        assertThatThrownBy(webhook::get).hasCauseInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(webhook::get).isInstanceOf(IllegalStateException.class);
         assertThat(checkout.get()).isEqualTo(secondClick.get());
         assertThat(ledger.rows(intent)).isOne();
     }
@@ -264,11 +220,11 @@ class DuplicatesInTransactionsTest {
     void waitLimit_rejectsTheDuplicate() throws Exception {
         String intent = anyKey();
         Pause pause = new Pause();
-        Caller<Long> webhook = pause.holds(() -> payments.payImpatiently(intent, pause));
+        Caller<Long> webhook = pause.holds(() -> payments.payImpatiently(intent, at(pause)));
 
         assertThatThrownBy(() -> facade.within(() -> payments.payImpatiently(intent, () -> {})))
                 .isInstanceOf(OperationInProgressException.class);
-        pause.fails.complete(false);
+        pause.release();
         assertThat(webhook.get()).isEqualTo(payments.payImpatiently(intent, () -> {}));
     }
 
@@ -279,12 +235,12 @@ class DuplicatesInTransactionsTest {
 
         assertThatThrownBy(
                         new Caller<>(() -> payments.payApart(nested, () -> payments.payApart(nested, () -> {})))::get)
-                .hasCauseInstanceOf(OperationInProgressException.class);
+                .isInstanceOf(OperationInProgressException.class);
         assertThatThrownBy(new Caller<>(() -> facade.within(() -> {
                     payments.pay(suspended, () -> {});
                     return facade.apart(() -> payments.pay(suspended, () -> {}));
                 }))::get)
-                .hasCauseInstanceOf(OperationInProgressException.class);
+                .isInstanceOf(OperationInProgressException.class);
     }
 
     /** The first call needs a connection, and all but one of them belong to duplicates when an unrelated call starts. */
@@ -294,31 +250,31 @@ class DuplicatesInTransactionsTest {
         Pause pause = new Pause();
         Pause unrelated = new Pause();
         try (LogBook log = LogBook.open()) {
-            Caller<Long> webhook = pause.holds(() -> payments.payRemotely(intent, pause));
+            Caller<Long> webhook = pause.holds(() -> payments.payRemotely(intent, at(pause)));
             List<Caller<Long>> checkouts = new ArrayList<>();
             for (int i = 1; i < CONNECTIONS; i++) {
                 checkouts.add(new Caller<>(() -> facade.within(() -> {
                             ledger.add("checkout");
                             return payments.payRemotely(intent, () -> {});
                         }))
-                        .untilItWaitsOrEnds());
+                        .untilItWaits());
             }
             Caller<Long> other = unrelated.holds(() -> facade.within(() -> {
                 long id = ledger.add("unrelated");
-                unrelated.take();
+                at(unrelated).take();
                 return id;
             }));
-            Eventually.holds(TIMEOUT, () -> checkouts.stream().anyMatch(checkout -> checkout.result.isDone()));
-            pause.fails.complete(false);
+            Eventually.holds(Caller.TIMEOUT, () -> checkouts.stream().anyMatch(Caller::hasEnded));
+            pause.release();
 
             long result = webhook.get();
-            unrelated.fails.complete(false);
+            unrelated.release();
             other.get();
             for (Caller<Long> checkout : checkouts) {
                 try {
                     assertThat(checkout.get()).isEqualTo(result);
-                } catch (ExecutionException rejected) {
-                    assertThat(rejected).hasCauseInstanceOf(OperationInProgressException.class);
+                } catch (RuntimeException rejected) {
+                    assertThat(rejected).isInstanceOf(OperationInProgressException.class);
                 }
             }
             assertThat(ledger.rows(intent)).isOne();
@@ -352,15 +308,15 @@ class DuplicatesInTransactionsTest {
         Pause running = new Pause();
         Pause open = new Pause();
         Caller<String> first = running.holds(() -> {
-            payments.exclusively(job, running);
+            payments.exclusively(job, at(running));
             return job;
         });
         Caller<String> skipped = open.holds(() -> facade.within(() -> {
             payments.exclusively(job, () -> {});
-            open.take();
+            at(open).take();
             return job;
         }));
-        running.fails.complete(false);
+        running.release();
         first.get();
 
         try (LogBook log = LogBook.open()) {
@@ -373,7 +329,7 @@ class DuplicatesInTransactionsTest {
             assertThat(ledger.rows(job)).isEqualTo(hasWarned ? 1 : 2);
             assertThat(ledger.rows("after " + job)).isOne();
         } finally {
-            open.fails.complete(false);
+            open.release();
             skipped.get();
         }
     }

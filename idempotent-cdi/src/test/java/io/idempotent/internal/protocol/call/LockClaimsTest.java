@@ -2,47 +2,163 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol.call;
 
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.function.UnaryOperator;
 
+import io.idempotent.WhenInProgress;
 import io.idempotent.internal.protocol.store.InPlaceClaims;
 import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
 import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
 import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
+import io.idempotent.internal.protocol.store.UnknownEnd;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** A waiting lock's first try, if every claim finds something else than the read before it has found. */
-class LockClaimsTest {
+/** The first try of a lock in its caller's transaction, if the database claims keys in place. */
+class LockClaimsTest extends WaitingFixture {
+    private static final Sighting RELEASED = new Sighting.Released(new OldRow(1, Owner.fresh()), true);
+
+    private final StagedDatabase database = (StagedDatabase) store;
+    private final StagedClaims claims = new StagedClaims();
+    private final Queue<Runnable> stuckReads = new ArrayDeque<>();
+
+    LockClaimsTest() {
+        super(StagedApplication.onDatabase());
+        database.inPlaceClaims = Optional.of(claims);
+        declareLock();
+    }
 
     @Test
     void rowThatOtherCallsKeepReplacing_isAwaitedWithoutBeginningASnapshot() {
-        Sighting released = new Sighting.Released(new OldRow(1, Owner.fresh()), true);
+        claims.misses = Integer.MAX_VALUE;
 
-        assertThat(claimAfterSeeing(released)).isInstanceOf(Acquisition.InProgress.class);
+        assertRejected(start(Way.JOINED), LIMIT);
+
+        assertThat(claims.readsInTransaction).isZero();
+    }
+
+    @Test
+    void rowThatIsReplacedTwice_isClaimedWithoutAPause() {
+        claims.misses = 2;
+
+        Stage.Actor call = start(Way.JOINED);
+
+        assertThat(List.of(call.outcome(), call.duration())).containsExactly(RAN, Duration.ZERO);
     }
 
     /** Only the caller's transaction can see a row that it has inserted itself. */
     @Test
     void rowThatNoOtherConnectionFinds_isReadInTheCallersTransaction() {
-        assertThat(claimAfterSeeing(new Sighting.Free(Optional.empty()))).isInstanceOf(Acquisition.Acquired.class);
+        claims.sighting = new Sighting.Free(Optional.empty());
+        claims.misses = Integer.MAX_VALUE;
+
+        assertThat(start(Way.JOINED).outcome()).isEqualTo(RAN);
+
+        assertThat(claims.readsInTransaction).isOne();
     }
 
-    private static Acquisition claimAfterSeeing(Sighting seen) {
-        StagedApplication application = StagedApplication.onDatabase();
-        ((StagedDatabase) application.store).inPlaceClaims = Optional.of(new MissingClaims(seen));
-        return new LockClaims(new RecordReads(Runnable::run, application.ticker::advance, application.ticker)).claimToWait(application.call(1), Owner.fresh(), () -> {
-            throw new AssertionError("The database claims in place");
+    @ParameterizedTest
+    @CsvSource({"true, PT10S, PT0.5S", "false, PT10S, PT2S", "false, PT1S, PT1S", "false, PT0.05S, PT0.5S"})
+    void callWithoutASecondConnection_readsInItsTransaction_butLaterAfterARejectedInsert(
+            boolean expectsRow, Duration limit, Duration patience) {
+        node.waiting(limit);
+        claims.expectsRow = expectsRow;
+        node.backgroundExecutor = stuckReads::add;
+
+        Stage.Actor call = start(Way.JOINED);
+
+        assertThat(List.of(call.outcome(), call.duration())).containsExactly(RAN, patience);
+        assertThat(claims.readsInTransaction).isOne();
+    }
+
+    @Test
+    void lateRead_affectsOtherCalls_onlyWhileItRuns() {
+        node.backgroundExecutor = stuckReads::add;
+        start(Way.JOINED).outcome();
+
+        assertThat(start(Way.JOINED).duration()).isZero();
+        assertThat(claims.readsInTransaction).isEqualTo(2);
+
+        stuckReads.remove().run();
+        node.backgroundExecutor = Runnable::run;
+        assertThat(start(Way.JOINED).outcome()).isEqualTo(RAN);
+        assertThat(claims.readsInTransaction).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void callThatIsInterruptedDuringItsRead_doesNotRun_unlessItWasInterruptedBefore(boolean isBefore) {
+        node.backgroundExecutor = read -> Thread.currentThread().interrupt();
+
+        Stage.Actor call = stage.start(node, () -> {
+            if (isBefore) {
+                Thread.currentThread().interrupt();
+            }
+            return node.inOwnTransaction(() -> node.plain(node.call(1), () -> RAN));
         });
+
+        assertThat(call.outcome().equals(RAN)).isEqualTo(isBefore);
     }
 
-    /** Gets the key only by a read in the caller's transaction. */
-    private record MissingClaims(Sighting sighting) implements InPlaceClaims {
+    /** The first claim sees a holder that has ended since. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lockThatDoesNotWait_claimsAgainIfItIsFree_andWarnsIfThatFails(boolean staysHidden) {
+        node.declaring("whenInProgress", WhenInProgress.REJECT);
+        database.canProbe = true;
+        store.onAcquire(reply -> {
+            if (!staysHidden) {
+                store.onAcquire(UnaryOperator.identity());
+            }
+            store.release(((Acquisition.Acquired) reply).hold());
+            return UnknownEnd.IN_PROGRESS;
+        });
+
+        Stage.Actor call = start(Way.JOINED);
+
+        if (staysHidden) {
+            assertRejected(call, Duration.ZERO);
+            assertWarned("735", "although its lock is free");
+        } else {
+            assertThat(call.outcome()).isEqualTo(RAN);
+        }
+    }
+
+    @Test
+    void lockThatSkipsWithoutASecondConnection_warns() {
+        node.declaring("whenInProgress", WhenInProgress.SKIP);
+        database.canProbe = true;
+        holdOnOtherNode();
+        node.backgroundExecutor = stuckReads::add;
+
+        assertThat(start(Way.JOINED).duration()).hasMillis(500);
+
+        assertWarned("735", "Enlarge the pool");
+    }
+
+    /** Never knows the lock's row, so that each call must read it. */
+    private final class StagedClaims implements InPlaceClaims {
+        Sighting sighting = RELEASED;
+        boolean expectsRow = true;
+
+        /** How many claims find another row than the read before them has found. */
+        int misses;
+
+        int readsInTransaction;
+
         @Override
         public Optional<Sighting> prepare(Reservation reservation) {
             return Optional.of(sighting);
@@ -50,12 +166,7 @@ class LockClaimsTest {
 
         @Override
         public boolean expectsRow(Digest digest) {
-            return true;
-        }
-
-        @Override
-        public boolean blocksHolder() {
-            return false;
+            return expectsRow;
         }
 
         @Override
@@ -66,12 +177,18 @@ class LockClaimsTest {
         @Override
         public Optional<Acquisition> claimSighted(
                 Sighting seen, Reservation reservation, Completion presumed, SnapshotRule rule) {
-            return Optional.empty();
+            return misses-- > 0 ? Optional.empty() : Optional.of(store.claim(reservation, presumed));
         }
 
         @Override
         public Acquisition claimAfterReading(Reservation reservation, SnapshotRule rule) {
-            return new Acquisition.Acquired(reservation.hold(), false);
+            readsInTransaction++;
+            return store.claim(reservation, Completion.FREE);
+        }
+
+        @Override
+        public boolean blocksHolder() {
+            return false;
         }
     }
 }

@@ -109,21 +109,4 @@ class LockReleaseTest {
         assertThat(waitsOfNextCaller).hasSize(isInterceptorKnown ? 2 : 1).containsOnly(Duration.ofSeconds(10));
         assertThat(failure).isInstanceOf(isInterceptorKnown ? IllegalStateException.class : IdempotencyException.class);
     }
-
-    @Test
-    void waiterThatIsInterruptedBeforeItsTurn_doesNotAskTheStore() throws Exception {
-        application.plain(
-                application.call(1),
-                () -> application
-                        .onOtherThread(() -> {
-                            Thread.currentThread().interrupt();
-                            assertThatThrownBy(() -> application.plain(application.call(1), () -> "ran"))
-                                    .isInstanceOf(OperationInProgressException.class);
-                            assertThat(Thread.interrupted()).isTrue();
-                            return "rejected";
-                        })
-                        .toString());
-
-        assertThat(application.store.reservations).as("the holder's").hasSize(1);
-    }
 }

@@ -45,6 +45,7 @@ public final class StagedApplication {
     public static final Duration LEASE = Duration.ofSeconds(30);
     public static final Duration MAXIMUM_HOLD = Duration.ofMinutes(10);
     public static final int MAX_RESULT = 100;
+    static final int MAX_WAITING = 20;
 
     public final ManualTicker ticker = new ManualTicker();
     public final StagedTransactions transactions = new StagedTransactions();
@@ -56,10 +57,13 @@ public final class StagedApplication {
     public Optional<JoinedCalls> joinedCalls = Optional.empty();
     public TransactionRules rules = TestOperations.DEFAULT_RULES;
     public AsyncCommit asyncCommit = new AsyncCommit(false);
+    /** Stands for each pause of a waiting call. A test replaces this action to let something happen meanwhile. */
+    Consumer<Duration> pausing = ticker::advance;
+
     public final Drivers drivers = new Drivers(
             transactions,
             renewals,
-            new Waiters(4, ticker::advance, ticker),
+            new Waiters(MAX_WAITING, length -> pausing.accept(length), ticker),
             task -> backgroundExecutor.execute(task),
             ticker,
             new EventPublisher(Optional.of(events::add), ticker),

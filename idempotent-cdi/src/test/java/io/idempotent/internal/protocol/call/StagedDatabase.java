@@ -20,6 +20,7 @@ import io.idempotent.internal.protocol.store.InPlaceClaims;
 import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
 import io.idempotent.internal.protocol.store.KeyHint;
 import io.idempotent.internal.protocol.store.RecordWatch;
+import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
 import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
 import io.idempotent.internal.protocol.store.TransactionGuard;
 import io.idempotent.spi.Acquisition;
@@ -32,12 +33,28 @@ import io.idempotent.spi.Transition;
 
 /** A {@link StagedStore} that also offers what only the SQL store has, such as fencing tokens and a guard. */
 public final class StagedDatabase extends StagedStore implements DatabaseStore, RecordWatch {
+    private static final Sighting RELEASED = new Sighting.Released(new OldRow(1, Owner.fresh()), true);
+
     public final StagedGuard guard = new StagedGuard();
     public final Map<Digest, ChildKeyUse> childKeyUses = new ConcurrentHashMap<>();
     public final List<Completion> restartedRetentions = new CopyOnWriteArrayList<>();
     public volatile Transition replyToChildKeyUse = Transition.APPLIED;
     public volatile Optional<InPlaceClaims> inPlaceClaims = Optional.empty();
 
+    volatile boolean canProbe;
+    volatile boolean blocksFirstCall;
+    volatile boolean isCompletedInSnapshot = true;
+
+    /** The reads on a second connection. They find what {@link #inspect} finds. */
+    final List<Reservation> reads = new CopyOnWriteArrayList<>();
+
+    /** Runs when a claim asks for its connection. */
+    volatile Runnable connecting = () -> {};
+
+    /** Runs when a claim has got its connection. */
+    volatile Runnable connected = () -> {};
+
+    private final ThreadLocal<Runnable> connectionListener = ThreadLocal.withInitial(() -> () -> {});
     private final AtomicLong fence = new AtomicLong();
 
     StagedDatabase(LongSupplier ticker, StagedTransactions transactions) {
@@ -67,6 +84,14 @@ public final class StagedDatabase extends StagedStore implements DatabaseStore, 
     @Override
     public Acquisition claim(Reservation reservation, Completion presumed, KeyHint hint) {
         return claim(reservation, presumed);
+    }
+
+    @Override
+    public Acquisition claim(Reservation reservation, Completion presumed) {
+        connecting.run();
+        connectionListener.get().run();
+        connected.run();
+        return super.claim(reservation, presumed);
     }
 
     @Override
@@ -109,8 +134,12 @@ public final class StagedDatabase extends StagedStore implements DatabaseStore, 
 
     @Override
     public <T> T reportConnections(Runnable listener, Supplier<T> call) {
-        listener.run();
-        return call.get();
+        connectionListener.set(listener);
+        try {
+            return call.get();
+        } finally {
+            connectionListener.remove();
+        }
     }
 
     @Override
@@ -118,7 +147,7 @@ public final class StagedDatabase extends StagedStore implements DatabaseStore, 
         return false;
     }
 
-    // The following methods serve batches and waits, whose tests use real databases.
+    // The following methods serve batches, whose tests use real databases.
 
     @Override
     public List<Acquisition> claimAll(List<Reservation> batch, Completion presumed) {
@@ -135,19 +164,25 @@ public final class StagedDatabase extends StagedStore implements DatabaseStore, 
         throw new UnsupportedOperationException();
     }
 
+    // The following methods serve calls that wait inside a transaction.
+
     @Override
     public Optional<Sighting> read(Reservation reservation) {
-        throw new UnsupportedOperationException();
+        reads.add(reservation);
+        Acquisition reply = inspect(reservation.digest(), reservation.fingerprint()::equals);
+        boolean isFree = reply instanceof Acquisition.InProgress free
+                && free.remainingLease().isZero();
+        return Optional.of(isFree ? new Sighting.Free(Optional.empty()) : new Sighting.Taken(reply));
     }
 
     @Override
     public boolean canProbe() {
-        return false;
+        return canProbe;
     }
 
     @Override
     public Optional<Sighting> probe(Reservation reservation) {
-        throw new UnsupportedOperationException();
+        return read(reservation).map(seen -> seen instanceof Sighting.Free ? RELEASED : seen);
     }
 
     @Override
@@ -162,12 +197,12 @@ public final class StagedDatabase extends StagedStore implements DatabaseStore, 
 
     @Override
     public boolean isCompletedInSnapshot(Digest digest) {
-        throw new UnsupportedOperationException();
+        return isCompletedInSnapshot;
     }
 
     @Override
     public boolean blocksFirstCall() {
-        throw new UnsupportedOperationException();
+        return blocksFirstCall;
     }
 
     @Override

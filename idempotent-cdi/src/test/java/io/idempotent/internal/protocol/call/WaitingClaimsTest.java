@@ -198,7 +198,8 @@ class WaitingClaimsTest {
     @ParameterizedTest
     @CsvSource({"10, 4", "4, 10", "1, 10"})
     void burstOfCalls_skipsTheRead_onlyBehindManyOtherKeys(int keys, int expectedReads) {
-        WaitingClaims claims = new WaitingClaims(new RecordReads(read -> application.backgroundExecutor.execute(read), any -> {}, () -> 0));
+        WaitingClaims claims = new WaitingClaims(
+                new RecordReads(read -> application.backgroundExecutor.execute(read), any -> {}, () -> 0));
         AtomicInteger reads = new AtomicInteger();
         application.backgroundExecutor = read -> {
             read.run();
