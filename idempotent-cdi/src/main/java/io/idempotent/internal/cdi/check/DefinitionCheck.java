@@ -284,7 +284,7 @@ public final class DefinitionCheck {
             return this;
         }
         // A header key waits by default, and the developer cannot remove a WAIT that the method does not declare.
-        boolean needsReservation = definition.waitsInTransaction()
+        boolean needsReservation = definition.isWaitDeclared()
                 || !definition.replayOn().isEmpty()
                 || definition.recovery() == Recovery.RECONCILE;
         return rejectIf(

@@ -5,7 +5,7 @@ package io.idempotent.internal.protocol.call;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.idempotent.internal.protocol.operation.Call;
-import io.idempotent.internal.protocol.store.UnknownEnd;
+import io.idempotent.internal.protocol.store.Replies;
 import io.idempotent.internal.value.outcome.OutcomeKind;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.EarlierFingerprints;
@@ -57,6 +57,6 @@ final class EarlierRecords {
         }
         // Report "in progress" instead of "in doubt". With acknowledgeInDoubt, "in doubt" would get a 2xx response,
         // although the record may belong to another request.
-        return found.equals(Acquisition.Refused.IN_DOUBT) ? UnknownEnd.IN_PROGRESS : found;
+        return found.equals(Acquisition.Refused.IN_DOUBT) ? Replies.IN_PROGRESS : found;
     }
 }

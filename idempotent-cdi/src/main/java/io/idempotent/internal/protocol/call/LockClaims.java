@@ -14,8 +14,8 @@ import io.idempotent.internal.protocol.store.InPlaceClaims;
 import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
 import io.idempotent.internal.protocol.store.RecordWatch;
 import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
+import io.idempotent.internal.protocol.store.Replies;
 import io.idempotent.internal.protocol.store.StaleSnapshotException;
-import io.idempotent.internal.protocol.store.UnknownEnd;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
@@ -69,7 +69,7 @@ final class LockClaims {
         for (int round = 0; reply.isEmpty() && round < ROUNDS; round++) {
             Optional<Sighting> seen = reads.readWithin(patience, watch, () -> inPlace.prepare(wanted));
             if (!wasInterrupted && Thread.currentThread().isInterrupted()) {
-                return UnknownEnd.IN_PROGRESS;
+                return Replies.IN_PROGRESS;
             }
             if (seen.isEmpty()) {
                 break;
@@ -81,7 +81,7 @@ final class LockClaims {
         }
         if (wasRowReplaced) {
             // Another call has probably taken the lock. A read would begin a snapshot that misses that call's changes.
-            return UnknownEnd.IN_PROGRESS;
+            return Replies.IN_PROGRESS;
         }
         return reply.orElseGet(() -> inPlace.claimAfterReading(wanted, ruleOf(call)));
     }
@@ -123,7 +123,7 @@ final class LockClaims {
                         .orElse(first));
         if (StaleSnapshotException.findChangedRow(reply).isPresent()) {
             warnOfFreeLock(call);
-            return UnknownEnd.IN_PROGRESS;
+            return Replies.IN_PROGRESS;
         }
         if (released.isPresent()
                 && isTurnedAway(reply)

@@ -5,7 +5,7 @@ package io.idempotent.internal.protocol.call;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-import io.idempotent.internal.protocol.store.UnknownEnd;
+import io.idempotent.internal.protocol.store.Replies;
 import io.idempotent.spi.Acquisition;
 
 /**
@@ -39,13 +39,13 @@ final class Turn {
 
     /** Returns the store's reply if it is the call's turn, and otherwise "in progress". */
     Acquisition begin() {
-        return place.isTurn() ? ask() : UnknownEnd.IN_PROGRESS;
+        return place.isTurn() ? ask() : Replies.IN_PROGRESS;
     }
 
     /** Takes the step that is due after a pause: nothing, the first try, or the given poll. */
     Acquisition resume(Supplier<Acquisition> poll) {
         if (!place.shouldPoll()) {
-            return UnknownEnd.IN_PROGRESS;
+            return Replies.IN_PROGRESS;
         }
         boolean isFirstTryDue = !hasAsked() && place.isTurn() && !place.awaitsResult();
         return isFirstTryDue ? ask() : place.contactStore(poll);
@@ -53,7 +53,7 @@ final class Turn {
 
     /** Does the same for a poll that always asks for the key, which only the first in line may do. */
     Acquisition resumeAsking(Supplier<Acquisition> askAgain) {
-        return resume(() -> place.mayAsk() ? askAgain.get() : UnknownEnd.IN_PROGRESS);
+        return resume(() -> place.mayAsk() ? askAgain.get() : Replies.IN_PROGRESS);
     }
 
     /** Returns the reply with which a call stops waiting, given its last one. An interrupted call must not run. */

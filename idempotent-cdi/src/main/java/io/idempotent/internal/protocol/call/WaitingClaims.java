@@ -38,7 +38,7 @@ final class WaitingClaims {
     }
 
     static boolean appliesTo(Call call) {
-        return call.definition().waitsInTransaction() && call.operation().store() instanceof CustomStore;
+        return call.definition().isWaitDeclared() && call.operation().store() instanceof CustomStore;
     }
 
     /** Returns the store's reply "in progress" if another call is known to run, so that a claim would be in vain. */

@@ -35,7 +35,7 @@ import io.idempotent.spi.Binding;
  * from a setting or from a separate annotation, as {@code datasource} does.
  *
  * @param keyHeader the header that carries the key; empty to use the header from the settings
- * @param waitsInTransaction whether the application itself has chosen {@link WhenInProgress#WAIT}. The default wait of a
+ * @param isWaitDeclared whether the application itself has chosen {@link WhenInProgress#WAIT}. The default wait of a
  *     header key does not apply inside a transaction
  * @param onErrorStatus what a returned error status does to the transaction; it is {@link OnErrorStatus#DEFAULT} only
  *     if neither the operation nor the settings specify a value
@@ -57,7 +57,7 @@ public record Definition(
         List<String> payload,
         boolean includePrincipal,
         WhenInProgress whenInProgress,
-        boolean waitsInTransaction,
+        boolean isWaitDeclared,
         WhenSucceeded whenSucceeded,
         List<Class<? extends Exception>> replayOn,
         Set<Integer> replayStatuses,

@@ -5,8 +5,8 @@ package io.idempotent.internal.store.sql;
 import java.util.Optional;
 
 import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
+import io.idempotent.internal.protocol.store.Replies;
 import io.idempotent.internal.protocol.store.RetentionMargin;
-import io.idempotent.internal.protocol.store.UnknownEnd;
 import io.idempotent.internal.store.sql.Row.State;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.spi.Acquisition;
@@ -77,7 +77,7 @@ public record Claim(
         if (!recurs && !isLock()) {
             session.lockedKeys().foundLocked(reservation);
         }
-        return UnknownEnd.IN_PROGRESS;
+        return Replies.IN_PROGRESS;
     }
 
     /**

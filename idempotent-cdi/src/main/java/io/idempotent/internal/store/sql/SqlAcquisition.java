@@ -14,7 +14,7 @@ import java.util.function.Function;
 
 import io.idempotent.Refusal;
 import io.idempotent.internal.protocol.store.ChildKeyUse;
-import io.idempotent.internal.protocol.store.UnknownEnd;
+import io.idempotent.internal.protocol.store.Replies;
 import io.idempotent.internal.store.sql.DatabaseFeatures.Feature;
 import io.idempotent.internal.store.sql.Dialect.Fault;
 import io.idempotent.internal.store.sql.Row.FencingToken;
@@ -164,7 +164,7 @@ final class SqlAcquisition {
         if (result instanceof RowReplacement.Result.Replaced replaced) {
             return Optional.of(replyAcquired(FencingToken.first(replaced.id()), row.state() == State.IN_PROGRESS));
         }
-        return result instanceof RowReplacement.Result.Locked ? Optional.of(UnknownEnd.IN_PROGRESS) : rejectIfExpired();
+        return result instanceof RowReplacement.Result.Locked ? Optional.of(Replies.IN_PROGRESS) : rejectIfExpired();
     }
 
     /**

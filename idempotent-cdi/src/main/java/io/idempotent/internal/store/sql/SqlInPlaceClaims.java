@@ -13,7 +13,7 @@ import io.idempotent.internal.protocol.store.InPlaceClaims;
 import io.idempotent.internal.protocol.store.LruMaps;
 import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
 import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
-import io.idempotent.internal.protocol.store.UnknownEnd;
+import io.idempotent.internal.protocol.store.Replies;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
@@ -127,7 +127,7 @@ final class SqlInPlaceClaims implements InPlaceClaims {
                     ? Optional.of(row.get().replyTo(reservation))
                     : takeOverOrInsert(session, claim, row.map(Row::asOldRow), rule);
         });
-        return reply.orElse(UnknownEnd.IN_PROGRESS);
+        return reply.orElse(Replies.IN_PROGRESS);
     }
 
     @Override
@@ -158,7 +158,7 @@ final class SqlInPlaceClaims implements InPlaceClaims {
     private Optional<Acquisition> claim(Reservation reservation, Completion presumed, SqlStore.ClaimStep step) {
         return store.tryClaim(new Claim(reservation, presumed, false, () -> {}), (session, claim) -> {
             Optional<Acquisition> reply = step.take(session, claim);
-            if (claim.isLock() && reply.orElse(UnknownEnd.IN_PROGRESS) instanceof Acquisition.Acquired) {
+            if (claim.isLock() && reply.orElse(Replies.IN_PROGRESS) instanceof Acquisition.Acquired) {
                 remember(session, reservation);
             }
             return reply;

@@ -14,7 +14,7 @@ import io.idempotent.internal.protocol.store.InPlaceClaims;
 import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
 import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
 import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
-import io.idempotent.internal.protocol.store.UnknownEnd;
+import io.idempotent.internal.protocol.store.Replies;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;
@@ -124,7 +124,7 @@ class LockClaimsTest extends WaitingFixture {
                 store.onAcquire(UnaryOperator.identity());
             }
             store.release(((Acquisition.Acquired) reply).hold());
-            return UnknownEnd.IN_PROGRESS;
+            return Replies.IN_PROGRESS;
         });
 
         Stage.Actor call = start(Way.JOINED);

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
 import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
-import io.idempotent.internal.protocol.store.UnknownEnd;
+import io.idempotent.internal.protocol.store.Replies;
 import io.idempotent.internal.store.sql.Claim;
 import io.idempotent.internal.store.sql.ClaimedRow;
 import io.idempotent.internal.store.sql.Row;
@@ -79,7 +79,7 @@ final class InnoDbRowClaims implements RowClaims {
         } catch (SQLException failure) {
             return switch (dialect.fault(failure)) {
                 case DUPLICATE -> Optional.empty();
-                case LOCKED -> Optional.of(UnknownEnd.IN_PROGRESS);
+                case LOCKED -> Optional.of(Replies.IN_PROGRESS);
                 case TRANSIENT, ROLLED_BACK, OTHER -> throw failure;
             };
         }

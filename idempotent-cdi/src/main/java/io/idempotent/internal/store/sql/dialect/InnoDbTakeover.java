@@ -8,8 +8,8 @@ import java.util.Optional;
 
 import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
 import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
+import io.idempotent.internal.protocol.store.Replies;
 import io.idempotent.internal.protocol.store.StaleSnapshotException;
-import io.idempotent.internal.protocol.store.UnknownEnd;
 import io.idempotent.internal.store.sql.Claim;
 import io.idempotent.internal.store.sql.ClaimedRow;
 import io.idempotent.internal.store.sql.Dialect;
@@ -115,7 +115,7 @@ final class InnoDbTakeover {
         if (mayBeFree(locked.row(), old)) {
             return next.apply(locked.row());
         }
-        return Optional.of(start.rollBackWithLocks(session) ? UnknownEnd.IN_PROGRESS : leaveLocked(locked.row(), old));
+        return Optional.of(start.rollBackWithLocks(session) ? Replies.IN_PROGRESS : leaveLocked(locked.row(), old));
     }
 
     /** A holder that has reserved the key owns the row both before and after its commit, so the states must be compared. */
@@ -131,7 +131,7 @@ final class InnoDbTakeover {
      */
     private Acquisition leaveLocked(Row current, OldRow old) {
         if (!mayWait || current.state() != State.IN_PROGRESS) {
-            return UnknownEnd.IN_PROGRESS;
+            return Replies.IN_PROGRESS;
         }
         return claim.isLock()
                 ? StaleSnapshotException.ofChangedRow(old)
@@ -139,7 +139,7 @@ final class InnoDbTakeover {
     }
 
     private static Optional<Acquisition> replyTo(Locking failed) {
-        return failed instanceof Locking.Gone ? Optional.empty() : Optional.of(UnknownEnd.IN_PROGRESS);
+        return failed instanceof Locking.Gone ? Optional.empty() : Optional.of(Replies.IN_PROGRESS);
     }
 
     private Locking lock(OldRow old) throws SQLException {

@@ -6,10 +6,10 @@ import java.time.Duration;
 
 import io.idempotent.spi.Acquisition;
 
-/** Has the reply for a key that is held for an unknown time, for example by another transaction. */
-public final class UnknownEnd {
-    /** The reply "in progress". Its remaining time of one second is a guess. */
+/** Has the replies that are the same for every call. */
+public final class Replies {
+    /** The reply for a key that is held for an unknown time, for example by another transaction. One second is a guess. */
     public static final Acquisition IN_PROGRESS = new Acquisition.InProgress(Duration.ofSeconds(1));
 
-    private UnknownEnd() {}
+    private Replies() {}
 }
