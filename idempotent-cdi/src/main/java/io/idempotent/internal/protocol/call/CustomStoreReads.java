@@ -15,15 +15,12 @@ import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
 
 /**
- * Claims the key of a call that may wait in its caller's transaction, with {@code idempotent.store=custom}. That
- * transaction may read from a snapshot, in which the first call never ends. So this class follows the committed record
- * through {@code inspect}, and does not claim while the first call runs. If the caller has read nothing yet, the claim
- * then takes a snapshot that shows how the first call has ended. Thread-safe.
- *
- * <p>The caller may hold the last connection of the store's pool, and {@code inspect} needs another one. So a background
- * thread reads, and the call claims its key without that read if it is late.
+ * Reads the committed record for a call that may wait in its caller's transaction, with {@code idempotent.store=custom}.
+ * That transaction may read from a snapshot, in which the first call never ends. So the call does not claim while
+ * {@code inspect} shows the first call as running. If the caller has read nothing yet, the claim then takes a snapshot
+ * that shows how the first call has ended. The call claims its key without that read if it is late. Thread-safe.
  */
-final class WaitingClaims {
+final class CustomStoreReads {
     /**
      * A call claims at once if this many other keys await their first read, so that the reads do not limit the rate
      * of calls. Keys are counted instead of calls, because a burst of duplicates needs its reads.
@@ -33,22 +30,18 @@ final class WaitingClaims {
     private final RecordReads reads;
     private final Queue<Digest> firstReads = new ConcurrentLinkedQueue<>();
 
-    WaitingClaims(RecordReads reads) {
+    CustomStoreReads(RecordReads reads) {
         this.reads = reads;
     }
 
-    static boolean appliesTo(Call call) {
-        return call.definition().isWaitDeclared() && call.operation().store() instanceof CustomStore;
-    }
-
     /** Returns the store's reply "in progress" if another call is known to run, so that a claim would be in vain. */
-    Optional<Acquisition> runningCall(Call call) {
+    Optional<Acquisition> findRunningCall(Call call) {
         if (countKeysAheadOf(call.digest()) >= MAX_KEYS_AHEAD) {
             return Optional.empty();
         }
         firstReads.add(call.digest());
         try {
-            return readCommittedRecord(call).filter(WaitingClaims::isRunning);
+            return read(call).filter(CustomStoreReads::isRunning);
         } finally {
             firstReads.remove(call.digest());
         }
@@ -58,25 +51,8 @@ final class WaitingClaims {
         return firstReads.stream().filter(key -> !key.equals(own)).distinct().count();
     }
 
-    /** Asks for the key again. The claim decides, unless it still shows a call that has succeeded as running. */
-    Acquisition poll(Call call, TransactionWaiters.Retry retry) {
-        Optional<Acquisition> committed = readCommittedRecord(call).map(retry.untilSent());
-        if (committed.isEmpty()) {
-            return retry.askAgain();
-        }
-        if (isRunning(committed.get())) {
-            return committed.get();
-        }
-        Acquisition claimed = retry.askAgain();
-        if (claimed instanceof Acquisition.InProgress && committed.get() instanceof Acquisition.Succeeded done) {
-            TransactionWaiters.warnOfOldSnapshot(call);
-            return done;
-        }
-        return claimed;
-    }
-
     /** Returns empty if the read fails or is late. */
-    private Optional<Acquisition> readCommittedRecord(Call call) {
+    Optional<Acquisition> read(Call call) {
         CustomStore store = (CustomStore) call.operation().store();
         return reads.readWithin(RecordReads.PROMPT, store, () -> inspect(store, call));
     }
@@ -92,7 +68,7 @@ final class WaitingClaims {
         }
     }
 
-    private static boolean isRunning(Acquisition reply) {
+    static boolean isRunning(Acquisition reply) {
         return reply instanceof Acquisition.InProgress running
                 && running.remainingLease().compareTo(Duration.ZERO) > 0;
     }

@@ -42,7 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A duplicate waits in its caller's transaction, on a custom store with snapshots. The clock is staged. */
-class WaitingClaimsTest {
+class CustomStoreWaitTest {
     private final StagedApplication application = new StagedApplication();
     private final ModelDatabase database = new ModelDatabase();
     private final IdempotencyStore store = new ModelStore(database);
@@ -198,20 +198,23 @@ class WaitingClaimsTest {
     @ParameterizedTest
     @CsvSource({"10, 4", "4, 10", "1, 10"})
     void burstOfCalls_skipsTheRead_onlyBehindManyOtherKeys(int keys, int expectedReads) {
-        WaitingClaims claims = new WaitingClaims(
+        CustomStoreReads claims = new CustomStoreReads(
                 new RecordReads(read -> application.backgroundExecutor.execute(read), any -> {}, () -> 0));
         AtomicInteger reads = new AtomicInteger();
         application.backgroundExecutor = read -> {
             read.run();
             if (reads.incrementAndGet() < 10) {
-                assertThat(claims.runningCall(withKey(2 + reads.get() % keys))).isEmpty();
+                assertThat(claims.findRunningCall(withKey(2 + reads.get() % keys)))
+                        .isEmpty();
             }
         };
 
-        assertThat(claims.runningCall(withKey(2))).isEmpty();
+        assertThat(claims.findRunningCall(withKey(2))).isEmpty();
 
         assertThat(reads).hasValue(expectedReads);
-        assertThat(claims.runningCall(call)).as("a duplicate after the burst").isPresent();
+        assertThat(claims.findRunningCall(call))
+                .as("a duplicate after the burst")
+                .isPresent();
     }
 
     /** The caller holds the only connection of the store's pool, so each read waits until this test has ended. */
