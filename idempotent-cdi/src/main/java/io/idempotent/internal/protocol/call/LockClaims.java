@@ -25,6 +25,9 @@ import io.idempotent.spi.Reservation;
 /**
  * Claims the key of a lock in the caller's transaction. That transaction may read from a snapshot, which must neither
  * hide that the lock is free, nor let the method overwrite what the previous holder has written. Thread-safe.
+ *
+ * <p>A lock under {@code WAIT} enters through {@link #claimToWait}, which avoids beginning a snapshot. A lock under
+ * {@code SKIP} or {@code REJECT} makes an ordinary claim, and {@link #verify} then checks a negative reply.
  */
 final class LockClaims {
     /** The advice for a call that the library, and not the database, has stopped because of its snapshot. */
@@ -49,11 +52,9 @@ final class LockClaims {
         return call.operation().warnings().isSuppressed(Message.LOCK_NEWER_THAN_SNAPSHOT);
     }
 
-    /**
-     * Makes the first try of a lock that waits. It claims the key in place if the database can, and needs a second
-     * connection only for a row that this node does not know. If the pool has none, it reads in its own transaction,
-     * unless it has just seen the row disappear.
-     */
+    // The following methods serve a lock that waits.
+
+    /** Makes the lock's first try. It claims the key in place if the database can, and otherwise in the ordinary way. */
     Acquisition claimToWait(Call call, Owner owner, Supplier<Acquisition> ordinaryClaim) {
         RecordWatch watch = RecordWatch.of(call.operation().store()).orElse(null);
         InPlaceClaims inPlace = watch == null ? null : watch.inPlaceClaims().orElse(null);
@@ -61,35 +62,73 @@ final class LockClaims {
             return ordinaryClaim.get();
         }
         Reservation wanted = call.reservation(owner);
-        boolean wasInterrupted = Thread.currentThread().isInterrupted();
         // After a rejected insert, a transaction can no longer drop a snapshot. So it waits longer for a connection.
         Duration patience = inPlace.expectsRow(call.digest()) ? RecordReads.PROMPT : choosePatienceAfterInsert(call);
-        Optional<Acquisition> reply = inPlace.claimLock(wanted, ruleOf(call));
+        return inPlace.claimLock(wanted, ruleOf(call))
+                .or(() -> findRowAndClaim(
+                        call, wanted, inPlace, () -> reads.readWithin(patience, watch, () -> inPlace.prepare(wanted))))
+                .orElseGet(() -> inPlace.claimAfterReading(wanted, ruleOf(call)));
+    }
+
+    /**
+     * Reads the key on a second connection, and claims the row that this read finds. Returns empty if only a read in the
+     * caller's transaction can decide, usually because the pool has no second connection.
+     */
+    private static Optional<Acquisition> findRowAndClaim(
+            Call call, Reservation wanted, InPlaceClaims inPlace, Supplier<Optional<Sighting>> read) {
+        boolean wasInterrupted = Thread.currentThread().isInterrupted();
         boolean wasRowReplaced = false;
-        for (int round = 0; reply.isEmpty() && round < ROUNDS; round++) {
-            Optional<Sighting> seen = reads.readWithin(patience, watch, () -> inPlace.prepare(wanted));
+        for (int round = 0; round < ROUNDS; round++) {
+            Sighting seen = read.get().orElse(null);
             if (!wasInterrupted && Thread.currentThread().isInterrupted()) {
-                return Replies.IN_PROGRESS;
+                return Optional.of(Replies.IN_PROGRESS);
             }
-            if (seen.isEmpty()) {
+            if (seen == null) {
                 break;
             }
-            reply = seen.get() instanceof Sighting.Taken taken
+            Optional<Acquisition> reply = seen instanceof Sighting.Taken taken
                     ? Optional.of(taken.reply())
-                    : inPlace.claimSighted(seen.get(), wanted, Completion.FREE, ruleOf(call));
-            wasRowReplaced = reply.isEmpty() && seen.get().oldRow().isPresent();
+                    : inPlace.claimSighted(seen, wanted, Completion.FREE, ruleOf(call));
+            if (reply.isPresent()) {
+                return reply;
+            }
+            wasRowReplaced = seen.oldRow().isPresent();
         }
-        if (wasRowReplaced) {
-            // Another call has probably taken the lock. A read would begin a snapshot that misses that call's changes.
-            return Replies.IN_PROGRESS;
-        }
-        return reply.orElseGet(() -> inPlace.claimAfterReading(wanted, ruleOf(call)));
+        // The call that has replaced the row probably holds the lock. A read would begin a snapshot without its
+        // changes.
+        return wasRowReplaced ? Optional.of(Replies.IN_PROGRESS) : Optional.empty();
     }
 
     private static Duration choosePatienceAfterInsert(Call call) {
         Duration patience = Collections.min(
                 List.of(RecordReads.maxStall(call), call.definition().waitLimit()));
         return Collections.max(List.of(patience, RecordReads.PROMPT));
+    }
+
+    // The following methods serve a lock that does not wait.
+
+    /**
+     * Verifies the reply to the lock's ordinary claim. If the lock turns out to be free, the call claims it again, and
+     * warns if it still cannot have it. It then counts as in progress, because its caller may go on and commit.
+     */
+    Acquisition verify(Call call, Owner owner, Acquisition first, Supplier<Acquisition> ordinaryClaim) {
+        if (!isTurnedAway(first)) {
+            return first;
+        }
+        Reservation wanted = call.reservation(owner);
+        Optional<Sighting> released = findReleased(call, wanted, first);
+        Acquisition second = released.isPresent()
+                ? claimIfSuppressed(call, wanted, released.get()).orElseGet(ordinaryClaim)
+                : first;
+        Acquisition reply = ignoreSnapshotIfSuppressed(call, wanted, second);
+        boolean isStale = StaleSnapshotException.findChangedRow(reply).isPresent();
+        boolean isStillHidden = released.isPresent()
+                && isTurnedAway(reply)
+                && findReleased(call, wanted, reply).equals(released);
+        if (isStale || isStillHidden) {
+            warnOfFreeLock(call);
+        }
+        return isStale ? Replies.IN_PROGRESS : reply;
     }
 
     /** The ordinary claim cannot know that the check is suppressed, but it has already locked the row. */
@@ -104,33 +143,6 @@ final class LockClaims {
                 .filter(any -> isCheckSuppressed(call))
                 .flatMap(RecordWatch::inPlaceClaims)
                 .flatMap(inPlace -> inPlace.claimSighted(seen, wanted, Completion.FREE, ruleOf(call)));
-    }
-
-    /**
-     * Verifies the reply to a lock that does not wait. If the lock turns out to be free, the call claims it again, and
-     * warns if it still cannot have it. It then counts as in progress, because its caller may go on and commit.
-     */
-    Acquisition verify(Call call, Owner owner, Acquisition first, Supplier<Acquisition> ordinaryClaim) {
-        if (!isTurnedAway(first)) {
-            return first;
-        }
-        Reservation wanted = call.reservation(owner);
-        Optional<Sighting> released = findReleased(call, wanted, first);
-        Acquisition reply = ignoreSnapshotIfSuppressed(
-                call,
-                wanted,
-                released.map(seen -> claimIfSuppressed(call, wanted, seen).orElseGet(ordinaryClaim))
-                        .orElse(first));
-        if (StaleSnapshotException.findChangedRow(reply).isPresent()) {
-            warnOfFreeLock(call);
-            return Replies.IN_PROGRESS;
-        }
-        if (released.isPresent()
-                && isTurnedAway(reply)
-                && findReleased(call, wanted, reply).equals(released)) {
-            warnOfFreeLock(call);
-        }
-        return reply;
     }
 
     private static void warnOfFreeLock(Call call) {
@@ -157,15 +169,11 @@ final class LockClaims {
         }
         Optional<Sighting> seen = reads.readWithin(RecordReads.PROMPT, watch, () -> watch.probe(wanted));
         if (seen.isEmpty() && call.definition().whenInProgress() == WhenInProgress.SKIP) {
-            warnEveryMinute(
-                    call,
+            String text =
                     "a call is skipped, but the pool had no free connection to confirm that another call holds the"
-                            + " lock. Enlarge the pool");
+                            + " lock. Enlarge the pool";
+            call.operation().warnings().everyMinute(Message.LOCK_NEWER_THAN_SNAPSHOT, text);
         }
         return seen.filter(Sighting.Released.class::isInstance);
-    }
-
-    private static void warnEveryMinute(Call call, String text) {
-        call.operation().warnings().everyMinute(Message.LOCK_NEWER_THAN_SNAPSHOT, text);
     }
 }
