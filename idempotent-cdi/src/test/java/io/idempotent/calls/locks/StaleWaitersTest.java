@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.locks;
 
+import java.util.List;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
@@ -152,6 +153,17 @@ class StaleWaitersTest {
         assertThat(holder.get()).isOne();
         assertRejectedAsStale(waiter);
         assertThat(stock.readTotal(article)).isOne();
+    }
+
+    @Test
+    void secondLockOfATransaction_seesTheHoldersWrites_ifTheNodeKnowsTheFirst() throws Exception {
+        String first = cluster.newArticle();
+        stock.inTransaction(() -> stock.await(first, () -> 0));
+        Caller<Integer> holder = holdOnOtherNode(Reading.PLAIN);
+        Caller<Integer> waiter = waitInTransaction(Reading.PLAIN, () -> stock.await(first, () -> 0));
+        held.release();
+
+        assertThat(List.of(holder.get(), waiter.get())).containsExactly(1, 2);
     }
 
     /** The waiter has the pool's last connection, so the library's read on a second one is late. */

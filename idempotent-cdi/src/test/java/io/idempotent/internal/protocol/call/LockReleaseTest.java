@@ -2,6 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol.call;
 
+import io.idempotent.internal.protocol.operation.Call;
+import java.util.concurrent.CompletableFuture;
+import io.idempotent.TransactionLostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,5 +111,33 @@ class LockReleaseTest {
 
         assertThat(waitsOfNextCaller).hasSize(isInterceptorKnown ? 2 : 1).containsOnly(Duration.ofSeconds(10));
         assertThat(failure).isInstanceOf(isInterceptorKnown ? IllegalStateException.class : IdempotencyException.class);
+    }
+
+    /** An interceptor inside the transaction could run the method again after such a timeout. */
+    @Test
+    void transactionThatAnotherThreadEnds_doesNotEndTheLock() {
+        application.committing = transaction -> {
+            CompletableFuture.runAsync(transaction::rollback).join();
+            callNext();
+        };
+
+        assertThatThrownBy(() -> application.transactional(application.call(1), () -> "first"))
+                .isInstanceOf(TransactionLostException.class);
+
+        assertThat(waitsOfNextCaller).containsExactly(Duration.ofSeconds(10));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rollbackThatABackgroundThreadMustNotRecord_leavesTheLockToItsCall(boolean reconciles) {
+        StagedApplication other = StagedApplication.onDatabase().whenSucceeded(WhenSucceeded.RUN_AGAIN);
+        ((StagedDatabase) other.store).guard.hasFixedRoute = reconciles;
+        Call call = (reconciles ? other.reconciling() : other).call(1);
+
+        assertThatThrownBy(() -> other.transactional(call, () -> failAfter(() -> {})))
+                .hasMessage("The call fails as planned");
+
+        assertThat(other.background).isEmpty();
+        assertThat(other.store.releases).hasSize(reconciles ? 0 : 1);
     }
 }

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.store.sql;
+
+import org.junit.jupiter.api.BeforeEach;
+import io.idempotent.spi.Acquisition;
+import io.idempotent.spi.Completion;
+import org.junit.jupiter.params.provider.CsvSource;
+import io.idempotent.spi.Digest;
+import java.time.Duration;
+import io.idempotent.testing.Eventually;
+import io.idempotent.internal.store.sql.Row.FencingToken;
+import io.idempotent.spi.Hold;
+import io.idempotent.internal.protocol.store.InPlaceClaims;
+import io.idempotent.testing.OnDatabases;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.idempotent.spi.Reservation;
+import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
+import org.junit.jupiter.api.Test;
+import io.idempotent.testing.TestDatabase;
+import static org.assertj.core.api.Assertions.assertThat;
+/** What a node knows of a lock's row decides how it claims that lock. An empty reply asks for a second connection. */
+@OnDatabases(TestDatabase.MARIADB)
+class InPlaceClaimsTest extends AbstractSqlTest {
+    private Digest digest;
+
+    @BeforeEach
+    void chooseKey() {
+        digest = anyDigest();
+    }
+
+    private InPlaceClaims claims() {
+        return store.watch().inPlaceClaims().orElseThrow();
+    }
+
+    private Optional<Acquisition> claimAndCommit(Duration retention) throws Exception {
+        Reservation usual = reservation(digest);
+        Reservation lock = new Reservation(digest, usual.fingerprint(), usual.owner(), usual.lease(), retention, usual.origin());
+        server().userTransaction().begin();
+        Optional<Acquisition> reply = claims().claimLock(lock, SnapshotRule.REJECT);
+        server().userTransaction().commit();
+        store.committed(lock.hold(), Completion.FREE);
+        return reply;
+    }
+
+    @Test
+    void preparedRow_isReplacedByTheNextReservation() {
+        Hold earlier = acquired(digest);
+        store.release(earlier);
+
+        claims().prepare(reservation(digest));
+
+        assertThat(FencingToken.of(acquired(digest)).row()).isGreaterThan(FencingToken.of(earlier).row());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PT1H, true", "PT0.001S, false"})
+    void knownRow_isUsedOnlyDuringItsRetention(Duration retention, boolean isUsed) throws Exception {
+        assertThat(claimAndCommit(retention)).containsInstanceOf(Acquisition.Acquired.class);
+        Eventually.pause(Duration.ofMillis(5));
+
+        assertThat(claimAndCommit(retention).isPresent()).isEqualTo(isUsed);
+    }
+
+    @Test
+    void keyThatThisNodeHasReserved_isNotInserted() throws Exception {
+        store.release(acquired(digest));
+        server().execute("DELETE FROM idempotency_reservation");
+
+        assertThat(claimAndCommit(RETENTION)).isEmpty();
+    }
+}
