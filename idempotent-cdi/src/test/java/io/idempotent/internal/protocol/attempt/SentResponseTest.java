@@ -9,6 +9,7 @@ import java.util.Optional;
 
 import io.idempotent.KeyType;
 import io.idempotent.Refusal;
+import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.call.NoStock;
 import io.idempotent.internal.protocol.attempt.StagedRequest.Route;
@@ -65,6 +66,17 @@ class SentResponseTest extends AbstractAttemptTest {
 
         assertThat(request.retry()).isEqualTo("sent");
         assertWarnings();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"WAIT", "REJECT"})
+    void retryThatArrivesBeforeTheResponse_pausesUntilItIsSent(WhenInProgress declared) throws Exception {
+        application.declaring("whenInProgress", declared);
+        StagedRequest timed = new StagedRequest(application, Rule.TIMED);
+        timed.run(Route.HEADER, () -> "unfiltered");
+        application.pausing = length -> timed.send("sent");
+
+        assertThat(timed.retry()).isEqualTo("sent");
     }
 
     @ParameterizedTest

@@ -150,14 +150,14 @@ class DuplicateWaitTest extends WaitingFixture {
     @ValueSource(booleans = {false, true})
     void callWhoseOwnThreadHoldsTheKey_doesNotWait(boolean isEnclosed) {
         declareLock();
-        Callable<Object> apart = () -> node.transactional(node.call(1), () -> RAN);
+        Callable<Object> inNewTransaction = () -> node.inOwnTransaction(() -> node.plain(node.call(1), () -> RAN));
+        Callable<Object> enclosing = () -> node.plain(node.call(1), inNewTransaction);
+        Callable<Object> suspending = () -> node.inOwnTransaction(() -> {
+            node.plain(node.call(1), () -> RAN);
+            return inNewTransaction.call();
+        });
 
-        Stage.Actor call = stage.start(
-                node,
-                isEnclosed
-                        ? () -> node.plain(
-                                node.call(1), () -> node.inOwnTransaction(() -> node.plain(node.call(1), () -> RAN)))
-                        : () -> node.inOwnTransaction(() -> node.plain(node.call(1), () -> RAN) + "" + apart.call()));
+        Stage.Actor call = stage.start(node, isEnclosed ? enclosing : suspending);
 
         assertRejected(call, Duration.ZERO);
     }

@@ -2,16 +2,16 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol.call;
 
-import io.idempotent.internal.protocol.operation.Call;
-import java.util.concurrent.CompletableFuture;
-import io.idempotent.TransactionLostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.OperationInProgressException;
+import io.idempotent.TransactionLostException;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.protocol.operation.Call;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

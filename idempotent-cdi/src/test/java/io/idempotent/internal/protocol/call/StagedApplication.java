@@ -58,7 +58,7 @@ public final class StagedApplication {
     public TransactionRules rules = TestOperations.DEFAULT_RULES;
     public AsyncCommit asyncCommit = new AsyncCommit(false);
     /** Stands for each pause of a waiting call. A test replaces this action to let something happen meanwhile. */
-    Consumer<Duration> pausing = ticker::advance;
+    public Consumer<Duration> pausing = ticker::advance;
 
     public final Drivers drivers = new Drivers(
             transactions,

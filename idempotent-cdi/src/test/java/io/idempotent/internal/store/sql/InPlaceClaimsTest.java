@@ -2,24 +2,27 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql;
 
-import org.junit.jupiter.api.BeforeEach;
+import java.time.Duration;
+import java.util.Optional;
+
+import io.idempotent.internal.protocol.store.InPlaceClaims;
+import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
+import io.idempotent.internal.store.sql.Row.FencingToken;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
-import org.junit.jupiter.params.provider.CsvSource;
 import io.idempotent.spi.Digest;
-import java.time.Duration;
-import io.idempotent.testing.Eventually;
-import io.idempotent.internal.store.sql.Row.FencingToken;
 import io.idempotent.spi.Hold;
-import io.idempotent.internal.protocol.store.InPlaceClaims;
-import io.idempotent.testing.OnDatabases;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
 import io.idempotent.spi.Reservation;
-import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
-import org.junit.jupiter.api.Test;
+import io.idempotent.testing.Eventually;
+import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.TestDatabase;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import static org.assertj.core.api.Assertions.assertThat;
+
 /** What a node knows of a lock's row decides how it claims that lock. An empty reply asks for a second connection. */
 @OnDatabases(TestDatabase.MARIADB)
 class InPlaceClaimsTest extends AbstractSqlTest {
@@ -36,7 +39,8 @@ class InPlaceClaimsTest extends AbstractSqlTest {
 
     private Optional<Acquisition> claimAndCommit(Duration retention) throws Exception {
         Reservation usual = reservation(digest);
-        Reservation lock = new Reservation(digest, usual.fingerprint(), usual.owner(), usual.lease(), retention, usual.origin());
+        Reservation lock =
+                new Reservation(digest, usual.fingerprint(), usual.owner(), usual.lease(), retention, usual.origin());
         server().userTransaction().begin();
         Optional<Acquisition> reply = claims().claimLock(lock, SnapshotRule.REJECT);
         server().userTransaction().commit();
@@ -51,7 +55,8 @@ class InPlaceClaimsTest extends AbstractSqlTest {
 
         claims().prepare(reservation(digest));
 
-        assertThat(FencingToken.of(acquired(digest)).row()).isGreaterThan(FencingToken.of(earlier).row());
+        assertThat(FencingToken.of(acquired(digest)).row())
+                .isGreaterThan(FencingToken.of(earlier).row());
     }
 
     @ParameterizedTest
@@ -65,7 +70,7 @@ class InPlaceClaimsTest extends AbstractSqlTest {
 
     @Test
     void keyThatThisNodeHasReserved_isNotInserted() throws Exception {
-        store.release(acquired(digest));
+        store.committed(acquired(digest), Completion.FREE);
         server().execute("DELETE FROM idempotency_reservation");
 
         assertThat(claimAndCommit(RETENTION)).isEmpty();
