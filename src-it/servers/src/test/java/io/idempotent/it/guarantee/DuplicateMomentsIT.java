@@ -18,6 +18,7 @@ import io.idempotent.it.guarantee.DuplicateMoments.Component;
 import io.idempotent.it.guarantee.DuplicateMoments.Result;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.GlassFishServer;
+import io.idempotent.it.server.HelidonServer;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.OpenLibertyServer;
 import io.idempotent.it.server.PayaraMicroServer;
@@ -130,10 +131,7 @@ class DuplicateMomentsIT {
 
     private static void runProgram(ServerProcess server, String url, Map<String, String> settings) throws SQLException {
         try (server) {
-            boolean hasJaxb = server instanceof QuarkusServer;
-            List<Case> cases = DuplicateMoments.cases(1, Component.BEAN, Component.SERVICE).stream()
-                    .filter(one -> hasJaxb || one.result() != Result.LAZY_LIST_AS_XML)
-                    .toList();
+            List<Case> cases = listCases(server, 1, Component.BEAN, Component.SERVICE);
             Deployment program = new Deployment("", Path.of(""), "api/stops");
             assertNoBreach(server, settings, List.of(new Installation(program, url, cases)));
         }
@@ -159,8 +157,16 @@ class DuplicateMomentsIT {
             ServerProcess server, Pool pool, int step, UnaryOperator<GuaranteeWar> variant) {
         GuaranteeWar war =
                 variant.apply(new GuaranteeWar(server, pool).withTasks().withPoolSize(POOL_SIZE));
-        List<Case> cases = DuplicateMoments.cases(Soak.length(step, 1), Component.values());
+        List<Case> cases = listCases(server, Soak.length(step, 1), Component.values());
         return new Installation(war.write(pool.name(), "api/stops"), pool.url(), cases);
+    }
+
+    /** Open Liberty and Helidon run here without JAXB. */
+    private static List<Case> listCases(ServerProcess server, int step, Component... components) {
+        boolean lacksJaxb = server instanceof OpenLibertyServer || server instanceof HelidonServer;
+        return DuplicateMoments.cases(step, components).stream()
+                .filter(one -> !lacksJaxb || one.result() != Result.LAZY_LIST_AS_XML)
+                .toList();
     }
 
     private static void assertNoBreach(
