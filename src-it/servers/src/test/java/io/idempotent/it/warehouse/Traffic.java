@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.warehouse;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -27,6 +29,9 @@ import io.idempotent.testing.Eventually;
  * begins with the name of the run, so that many runs can share a database.
  */
 final class Traffic {
+    /** Without this limit, a faster build would get more traffic, and so would look slower in the report. */
+    static final int STEPS_PER_SECOND = 16;
+
     private static final int CLIENTS = 12;
     private static final int HOT = 2;
     private static final int COLD = 60;
@@ -45,6 +50,7 @@ final class Traffic {
     private final String run;
     private final Random random;
     private final Client client;
+    private final long startedAt = System.nanoTime();
     private int steps;
     private volatile boolean isStopped;
 
@@ -80,7 +86,8 @@ final class Traffic {
     /** Waits until each of these has taken more steps. So a busy machine tests no less than an idle one. */
     static void awaitSteps(List<Traffic> all, int more) {
         List<BooleanSupplier> goals = all.stream().map(one -> one.newGoal(more)).toList();
-        goals.forEach(goal -> Eventually.holds(Client.LIMIT.multipliedBy(2), goal));
+        Duration limit = Client.LIMIT.multipliedBy(2).plusSeconds(more);
+        goals.forEach(goal -> Eventually.holds(limit, goal));
     }
 
     /** A client that ends early has failed, and {@link #stop} throws its exception. */
@@ -117,7 +124,9 @@ final class Traffic {
         }
     }
 
-    private synchronized List<Call> nextStep() {
+    private synchronized List<Call> nextStep() throws InterruptedException {
+        long dueAt = startedAt + TimeUnit.SECONDS.toNanos(steps) / STEPS_PER_SECOND;
+        TimeUnit.NANOSECONDS.sleep(dueAt - System.nanoTime());
         int node = random.nextInt(2);
         if (++steps % STEPS_BETWEEN_FULL_POOLS == 0) {
             // One connection is left, so a caller gets its own, and the library gets no second one.

@@ -5,7 +5,6 @@ package io.idempotent.it.warehouse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,7 +16,6 @@ import io.idempotent.it.warehouse.Run.Phase;
 import io.idempotent.it.warehouse.Run.Result;
 import io.idempotent.it.warehouse.Try.Outcome;
 import io.idempotent.it.warehouse.app.Kind;
-import io.idempotent.testing.Eventually;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
@@ -40,12 +38,11 @@ class WarehouseIT {
 
     private static final int SEEDS_TO_FIND_A_LOSS = 10;
     private static final int WARM_UP_STEPS = 60;
-    private static final int MIN_STEPS = 250;
     private static final int STEPS_BETWEEN_CRASHES = 80;
     private static final Path REPORTS = Path.of("target/warehouse");
 
     private final List<Long> seeds = read("seeds", "1").map(Long::valueOf).toList();
-    private final Duration length = Duration.ofSeconds(Long.getLong("warehouse.seconds", 15));
+    private final int steps = Integer.getInteger("warehouse.seconds", 15) * Traffic.STEPS_PER_SECOND;
     private final List<Edition> editions = Stream.concat(
                     read("mariadb", "unannotated,1.9.0,current,redis")
                             .map(build -> new Edition(TestDatabase.MARIADB, build)),
@@ -94,10 +91,8 @@ class WarehouseIT {
     }
 
     private void runInCalm(Edition edition, long seed) throws Exception {
-        long end = System.nanoTime() + length.toNanos();
         Run run = new Run(cluster, edition, Phase.CALM, seed);
-        Traffic.awaitSteps(List.of(run.traffic()), MIN_STEPS);
-        Eventually.pause(Duration.ofNanos(Math.max(0, end - System.nanoTime())));
+        Traffic.awaitSteps(List.of(run.traffic()), steps);
         Result result = finish(run);
 
         judge(List.of(result));
