@@ -41,8 +41,7 @@ import org.jspecify.annotations.Nullable;
  * class is never loaded. An application with a filter of its own extends this class and calls
  * {@code super.filterOpenAPI}.
  *
- * <p>Methods of sub-resources are not documented, and a document that is generated at build time is not filtered. Payara
- * documents resources in jars only with {@code mp.openapi.extensions.scan.lib=true}.
+ * <p>Methods of sub-resources are not documented, and a document that is generated at build time is not filtered.
  */
 public class OpenApiFilter implements OASFilter {
     private static final int LONGEST_KEY = 255;

@@ -2,7 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 
 /**
- * Tells who has sent a request. {@code Sender} is the only class of this jar that reads a {@code SecurityContext}.
+ * Tells who has sent a request. The other packages of this jar ask {@code Sender} instead of reading a
+ * {@code SecurityContext}. The exception is the package {@code platform}, whose {@code IdentityContext} wraps one.
  *
  * <p>Internal: may change any day.
  */
