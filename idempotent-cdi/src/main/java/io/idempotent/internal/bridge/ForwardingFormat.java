@@ -35,6 +35,11 @@ public interface ForwardingFormat extends AnswerFormat {
         return Optional.empty();
     }
 
+    /** Returns whether the current request's response is an error with the header {@code Retry-After}. */
+    default boolean asksForRetry() {
+        return false;
+    }
+
     @Override
     default boolean covers(Type declared) {
         return format().covers(declared);

@@ -25,13 +25,17 @@ import jakarta.ws.rs.ClientErrorException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import jakarta.ws.rs.ext.ExceptionMapper;
 
 import io.idempotent.Durability;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.WhenInProgress;
+import io.idempotent.jaxrs.IdempotencyExceptionMapper;
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.testing.Eventually;
@@ -39,13 +43,13 @@ import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** A request fails because a call within it is in progress elsewhere. Its response asks for a retry, and is never stored. */
+/** A request fails because a call within it is in progress elsewhere. A response that asks for a retry is never stored. */
 @Tag("deferred")
 public class StoredRejectionTest {
     private static RedisProcess redis;
@@ -79,6 +83,34 @@ public class StoredRejectionTest {
             Object result = call.proceed();
             CDI.current().select(Stock.class).get().reserve((String) call.getParameters()[0], () -> {});
             return result;
+        }
+    }
+
+    public static class DeclinedException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        DeclinedException(Throwable cause) {
+            super(cause);
+        }
+    }
+
+    public static class DeclinedMapper implements ExceptionMapper<DeclinedException> {
+        @Override
+        public Response toResponse(DeclinedException declined) {
+            return decline();
+        }
+    }
+
+    /** Makes a response of its own for the paths that end in "mapped", and leaves the others to the library. */
+    public static class OwnMapper implements ExceptionMapper<OperationInProgressException> {
+        @Context
+        UriInfo address;
+
+        @Override
+        public Response toResponse(OperationInProgressException busy) {
+            return address.getPath().endsWith("mapped")
+                    ? Response.status(409).header("Retry-After", 1).build()
+                    : new IdempotencyExceptionMapper().toResponse(busy);
         }
     }
 
@@ -128,20 +160,68 @@ public class StoredRejectionTest {
         }
 
         @POST
+        @Path("intercepted-mapped")
+        @Transactional
+        @ReservesAfterCommit
+        @Idempotent(name = "rejected-intercepted-mapped", type = KeyType.HEADER)
+        public String orderBehindOwnMapper(String article) {
+            return "ordered";
+        }
+
+        @POST
+        @Path("committed-mapped")
+        @Transactional(dontRollbackOn = OperationInProgressException.class)
+        @Idempotent(name = "rejected-committed-mapped", type = KeyType.HEADER)
+        public String commitBehindOwnMapper(String article) {
+            return stock.reserve(article, () -> {});
+        }
+
+        @POST
+        @Path("final")
+        @Transactional
+        @Idempotent(name = "rejected-final", type = KeyType.HEADER, replayStatuses = 422)
+        public String declineForGood(String article) {
+            try {
+                return stock.reserve(article, () -> {});
+            } catch (OperationInProgressException taken) {
+                throw new ClientErrorException(decline(), taken);
+            }
+        }
+
+        @POST
+        @Path("final-committed")
+        @Transactional(dontRollbackOn = DeclinedException.class)
+        @Idempotent(name = "rejected-final-committed", type = KeyType.HEADER)
+        public String declineAndCommit(String article) throws DeclinedException {
+            try {
+                return stock.reserve(article, () -> {});
+            } catch (OperationInProgressException taken) {
+                throw new DeclinedException(taken);
+            }
+        }
+
+        @POST
         @Path("own")
         @Transactional
         @Idempotent(name = "rejected-own", type = KeyType.HEADER, replayStatuses = 422)
         public String rejectItself(String article) {
-            throw new ClientErrorException(
-                    Response.status(422).entity(UUID.randomUUID().toString()).build());
+            throw new ClientErrorException(decline());
         }
+    }
+
+    private static Response decline() {
+        return Response.status(422)
+                .type("text/plain")
+                .entity(UUID.randomUUID().toString())
+                .build();
     }
 
     @BeforeAll
     static void start() throws Exception {
         redis = RedisProcess.started();
         Map<String, String> guests = Map.of("idempotent.http.allow-anonymous", "true");
-        server = RunningServer.with(RunningServer.tieredSettings(redis, guests), Orders.class);
+        server = RunningServer.with(
+                RunningServer.tieredSettings(redis, guests), Orders.class, DeclinedMapper.class, OwnMapper.class);
     }
 
     @AfterAll
@@ -155,7 +235,9 @@ public class StoredRejectionTest {
         "expression, 409, '\"code\":\"failed\"'",
         "wrapped, 200, reserved",
         "committed, 409, '\"code\":\"failed\"'",
-        "intercepted, 200, ordered"
+        "committed-mapped, 409, '\"code\":\"failed\"'",
+        "intercepted, 200, ordered",
+        "intercepted-mapped, 200, ordered"
     })
     void retry_isNotToldToRetry(String method, int status, String body) {
         String article = UUID.randomUUID().toString();
@@ -167,13 +249,16 @@ public class StoredRejectionTest {
         assertThat(retry(method, article)).startsWith(status + " []").contains(body);
     }
 
-    @Test
-    void applicationsOwnListedStatus_isStillReplayed() {
+    @ParameterizedTest
+    @ValueSource(strings = {"own", "final", "final-committed"})
+    void applicationsFinalError_isStillReplayed(String method) {
         String article = UUID.randomUUID().toString();
-        String first = send("own", article);
+        AtomicReference<String> first = new AtomicReference<>();
 
-        assertThat(retry("own", article)).startsWith("422").isEqualTo(first);
-        assertThat(send("own", "other-" + article)).isNotEqualTo(first);
+        server.bean(Stock.class).reserve(article, () -> first.set(send(method, article)));
+
+        assertThat(retry(method, article)).startsWith("422").isEqualTo(first.get());
+        assertThat(send(method, "other-" + article)).isNotEqualTo(first.get());
     }
 
     /** The client can have its response before the record has it, so a retry that is told to wait is sent again. */

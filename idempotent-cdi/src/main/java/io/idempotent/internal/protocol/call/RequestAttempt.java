@@ -7,6 +7,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.idempotent.IdempotencyException;
+import io.idempotent.internal.bridge.ForwardingFormat;
 import io.idempotent.internal.protocol.attempt.Attempt;
 import io.idempotent.internal.protocol.attempt.OutcomeRecorder;
 import io.idempotent.internal.protocol.call.CallDriver.Caller;
@@ -124,18 +125,25 @@ public final class RequestAttempt implements PendingAnswer {
     private void record(Response response) {
         boolean isRejection = !response.is(Kind.SUCCESS)
                 && attempt.state().call() instanceof CallState.Threw threw
-                && asksForRetry(threw);
+                && responseAsksForRetry()
+                && isCausedByRejection(threw);
         CompletionDecision decision = recorder.responded(attempt, isRejection ? response.unstored() : response);
         if (decision.action() == Action.FINISH && decision.caller() == CallerResult.LEASE_LOST) {
             CallDriver.require(attempt, decision.caller());
         }
     }
 
+    /** The application may have made a final error of a rejection, and that response must be stored like any other. */
+    private boolean responseAsksForRetry() {
+        return attempt.outcomes().responseFormat().orElse(null) instanceof ForwardingFormat format
+                && format.asksForRetry();
+    }
+
     /**
      * Returns whether the call has failed because the library has rejected it, or a call within it, for the moment. A
-     * replay of the response would tell the client to retry for ever.
+     * replay of a response that asks for a retry would then ask for ever.
      */
-    private static boolean asksForRetry(CallState.Threw threw) {
+    private static boolean isCausedByRejection(CallState.Threw threw) {
         return !threw.type().isReplayed()
                 && Problem.causes(threw.failure())
                         .anyMatch(cause -> cause instanceof IdempotencyException rejection

@@ -109,6 +109,11 @@ record RequestFormat(FirstRequest first, RequestFacts facts) implements Forwardi
     }
 
     @Override
+    public boolean asksForRetry() {
+        return first.asksForRetry();
+    }
+
+    @Override
     public boolean restrictsOutcome() {
         return first.restrictsOutcome();
     }
