@@ -195,7 +195,11 @@ public class OwnCommitTest {
                     .filteredOn(line -> line.startsWith("IDEMPOTENT-800"))
                     .singleElement()
                     .asString()
-                    .contains("committed the transaction", "PLATFORM_BEFORE + 100")
+                    .contains(
+                            "committed the transaction",
+                            "recovery = RETRY",
+                            "second transaction",
+                            "PLATFORM_BEFORE + 100")
                     .doesNotContain("rolls back");
         }
     }

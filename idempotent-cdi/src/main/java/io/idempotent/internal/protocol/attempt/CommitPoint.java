@@ -42,8 +42,10 @@ import org.jspecify.annotations.Nullable;
 public final class CommitPoint {
     private static final String EARLY_COMMIT =
             "the method, or an interceptor inside the library's, committed the transaction before the result was recorded."
-                    + " Those writes stay, and a duplicate does not run, but it gets no result. Move that commit into an"
-                    + " interceptor with the priority PLATFORM_BEFORE + 100"
+                    + " Either the operation lacks recovery = RETRY, or the method has left a second transaction open."
+                    + " The committed writes stay, and a duplicate does not run, but it gets no result. Move that commit"
+                    + " into an interceptor with the priority PLATFORM_BEFORE + 100. Or, if a retry after a crash may"
+                    + " write again, use RETRY, and end each transaction before the method returns"
                     + " (docs/special-cases/transactions.md#a-transaction-that-you-commit-yourself).";
 
     private final Supplier<Optional<Transaction>> transactions;
