@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-/** A method adds a row to a lazy list of EclipseLink without touching that list, and returns the list's owner. */
+/** A method adds a row to a lazy list of EclipseLink without touching that list, and returns the list or its owner. */
 @Tag("slow")
 public class LazyListTest {
     private Application application;
@@ -78,13 +78,29 @@ public class LazyListTest {
         @Transactional
         @Idempotent(name = "add-item", key = "#{name}")
         public Basket add(String name, Runnable meanwhile) {
+            Basket basket = persistItem(name);
+            meanwhile.run();
+            return basket;
+        }
+
+        @Transactional
+        @Idempotent(name = "add-to-list", key = "#{name}")
+        public List<Item> addAndList(String name) {
+            return persistItem(name).items;
+        }
+
+        @Transactional
+        public int countItems() {
+            return factory.createEntityManager().find(Basket.class, 1L).items.size();
+        }
+
+        private Basket persistItem(String name) {
             EntityManager manager = factory.createEntityManager();
             Basket basket = manager.find(Basket.class, 1L);
             Item item = new Item();
             item.name = name;
             item.basket = 1;
             manager.persist(item);
-            meanwhile.run();
             return basket;
         }
     }
@@ -119,6 +135,14 @@ public class LazyListTest {
     }
 
     @Test
+    void listThatIsItselfTheResult_hasTheNewRow_asHaveItsReplayAndTheSharedCache() {
+        assertThat(names(baskets.addAndList("tea"))).containsExactly("tea");
+        assertThat(names(baskets.addAndList("milk"))).containsExactlyInAnyOrder("tea", "milk");
+        assertThat(names(baskets.addAndList("tea"))).containsExactly("tea");
+        assertThat(baskets.countItems()).isEqualTo(2);
+    }
+
+    @Test
     void callThatHasLostItsKey_isStillRejected_andRollsBack() {
         Runnable loseKey = () -> application.execute("DELETE FROM idempotency_reservation");
 
@@ -142,7 +166,10 @@ public class LazyListTest {
     }
 
     private List<String> add(String name) {
-        return new ArrayList<>(baskets.add(name, () -> {}).items)
-                .stream().map(item -> item.name).toList();
+        return names(baskets.add(name, () -> {}).items);
+    }
+
+    private static List<String> names(List<Item> items) {
+        return new ArrayList<>(items).stream().map(item -> item.name).toList();
     }
 }

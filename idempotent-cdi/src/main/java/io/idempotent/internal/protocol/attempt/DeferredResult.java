@@ -12,6 +12,7 @@ import io.idempotent.internal.protocol.state.TransactionState.Scope;
 import io.idempotent.internal.support.platform.EclipseLinkFlush;
 import io.idempotent.internal.support.platform.EjbContainer;
 import io.idempotent.internal.support.platform.UnloadedRelations;
+import io.idempotent.internal.support.types.JdkClasses;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,14 +38,19 @@ final class DeferredResult {
      */
     static Optional<DeferredResult> ifNeeded(
             Attempt attempt, @Nullable Object result, Optional<MutableResponse> response) {
-        if (result == null) {
+        if (result == null || !UnloadedRelations.isEclipseLinkPresent()) {
             return Optional.empty();
         }
         Optional<UnloadedRelations> unloaded = attempt.outcomes().storesResults()
                 ? UnloadedRelations.findIn(result)
                 : response.flatMap(DeferredResult::findRelations);
         return unloaded.filter(any -> mayWriteLater(attempt))
-                .map(found -> new DeferredResult(attempt, FlushedResult.copyCollection(result), found));
+                .map(found -> new DeferredResult(attempt, copyIfOfJdk(result), found));
+    }
+
+    /** Another collection can itself be the lazy relation, which a copy would load. */
+    private static @Nullable Object copyIfOfJdk(Object result) {
+        return JdkClasses.contains(result.getClass()) ? FlushedResult.copyCollection(result) : result;
     }
 
     private static Optional<UnloadedRelations> findRelations(MutableResponse response) {
@@ -89,6 +95,12 @@ final class DeferredResult {
     @SuppressWarnings("try") // The resource is only there to be closed.
     private StoreEntry serialize(Transaction transaction) {
         try (EclipseLinkFlush blocked = relations.prepareForLoading(transaction.key())) {
+            return serializeUnlessClosed();
+        }
+    }
+
+    private StoreEntry serializeUnlessClosed() {
+        try {
             return OutcomeSerializer.result(attempt, result);
         } catch (IllegalStateException closed) {
             // An interceptor has closed the method's Response. The response that is sent is stored in its place.

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 
 import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.support.types.JdkClasses;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The lazy relations in a result that an open unit of work of EclipseLink has not loaded yet. A serializer would load
  * them, and before the flush they lack the rows that the method has added. EclipseLink would also put such an outdated
- * list into its shared cache. This class reads only fields, so that it loads nothing itself.
+ * list into its shared cache. This class calls no getter, so that it loads no relation that a field holds. But it
+ * iterates the JDK's collections, and so loads a relation behind a view such as {@code Collections.unmodifiableList}.
  *
  * <p>Products: EclipseLink 4.0 and 5.0. Test: {@code DuplicateMomentsIT}.
  */
@@ -37,12 +39,29 @@ public final class UnloadedRelations {
     private static final PerClass<List<Field>> DATA_FIELDS = new PerClass<>(UnloadedRelations::findDataFields);
     private static final PerClass<List<Field>> HOLDER_FIELDS = new PerClass<>(UnloadedRelations::findHolderFields);
 
+    private static final Map<@Nullable ClassLoader, Boolean> PRESENCE =
+            Collections.synchronizedMap(new WeakHashMap<>());
+
     private final List<Object> relations = new ArrayList<>();
 
     /** The units of work that already use the transaction's connection. Their commit forgets that. */
     private final Set<Object> connectedUnits = newIdentitySet();
 
     private UnloadedRelations() {}
+
+    /**
+     * Returns whether a search can find anything. A server that hides EclipseLink's other classes still shows the value
+     * holder to the application, because woven entities refer to it.
+     */
+    public static boolean isEclipseLinkPresent() {
+        return PRESENCE.computeIfAbsent(
+                Thread.currentThread().getContextClassLoader(),
+                application -> hasValueHolder(application) || hasValueHolder(UnloadedRelations.class.getClassLoader()));
+    }
+
+    private static boolean hasValueHolder(@Nullable ClassLoader loader) {
+        return loader != null && Product.load(VALUE_HOLDER, loader).isPresent();
+    }
 
     /** Looks through a result that is stored as data, and whose fields therefore do not lead to the server's objects. */
     public static Optional<UnloadedRelations> findIn(Object result) {

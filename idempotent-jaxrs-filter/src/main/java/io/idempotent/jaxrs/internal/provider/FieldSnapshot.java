@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * Remembers the state of the application's objects in a result, so that a change can be found without calling a getter.
  *
  * <p>The snapshot looks through the objects of the platform, such as JPA's collections and proxies, but does not
- * remember their own state. It skips their transient fields, which lead to JPA's session.
+ * remember their own state. It skips their transient fields, which lead to JPA's session. It iterates the JDK's
+ * collections, and so loads a lazy relation behind a view such as {@code Collections.unmodifiableList}.
  */
 public final class FieldSnapshot {
     private static final Map<Class<?>, List<Field>> FIELDS = new ConcurrentHashMap<>();

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.support.platform;
+
+import java.net.URL;
+import java.net.URLClassLoader;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The search for lazy relations is skipped only if neither the library nor the application can see EclipseLink. */
+class UnloadedRelationsTest {
+    private static final ClassLoader WITH_ECLIPSELINK = UnloadedRelationsTest.class.getClassLoader();
+    private static final ClassLoader JDK = ClassLoader.getPlatformClassLoader();
+
+    @ParameterizedTest
+    @CsvSource({"false, false, false", "false, true, true", "true, false, true"})
+    void eclipseLink_isFoundByEitherClassLoader(boolean librarySeesIt, boolean applicationSeesIt, boolean isPresent)
+            throws Exception {
+        URL jar = UnloadedRelations.class.getProtectionDomain().getCodeSource().getLocation();
+        Thread thread = Thread.currentThread();
+        ClassLoader original = thread.getContextClassLoader();
+        try (URLClassLoader library = new URLClassLoader(new URL[] {jar}, librarySeesIt ? WITH_ECLIPSELINK : JDK)) {
+            thread.setContextClassLoader(applicationSeesIt ? WITH_ECLIPSELINK : JDK);
+            Class<?> search = library.loadClass(UnloadedRelations.class.getName());
+
+            assertThat(search.getMethod("isEclipseLinkPresent").invoke(null)).isEqualTo(isPresent);
+        } finally {
+            thread.setContextClassLoader(original);
+        }
+    }
+}
