@@ -4,6 +4,7 @@ package io.idempotent.internal.cdi;
 
 import java.lang.annotation.Annotation;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -12,7 +13,6 @@ import jakarta.interceptor.Interceptors;
 
 import io.idempotent.internal.cdi.check.BeanMethod;
 import io.idempotent.internal.support.platform.EjbDescriptor;
-import io.idempotent.internal.support.platform.ServerNames;
 
 /**
  * Finds the interceptors that run outside {@link InsideInterceptor}. They get a result after the library has stored it,
@@ -21,46 +21,56 @@ import io.idempotent.internal.support.platform.ServerNames;
 final class OuterInterceptors {
     private static final List<Class<?>> OURS = List.of(OutsideInterceptor.class, ResourceInterceptor.class);
 
+    private static final String TRANSACTIONAL = "jakarta.transaction.Transactional";
+
     private OuterInterceptors() {}
 
     /** Returns whether all outer interceptors of the method are known, and are harmless or the library's own. */
     static boolean areHarmless(BeanMethod method, BeanContainer container, Predicate<Class<?>> isHarmless) {
-        return areHarmless(method, container, first -> true, isHarmless);
+        return find(method, container)
+                .filter(outer -> outer.stream().allMatch(one -> OURS.contains(one) || isHarmless.test(one)))
+                .isPresent();
     }
 
     /**
-     * Returns whether another interceptor may run between {@link OutsideInterceptor} and the method's transaction, as
-     * {@code @Retry} does at the priority 180. It could run the method again after a rollback.
+     * Returns whether an interceptor other than that of {@code @Transactional} may run between {@link OutsideInterceptor}
+     * and {@link InsideInterceptor}, as {@code @Retry} does at the priority 180. It could run the method again after a
+     * rollback.
      */
     static boolean mayRetryTransaction(BeanMethod method, BeanContainer container) {
-        return !areHarmless(method, container, OutsideInterceptor.class::equals, ServerNames::isTransactionInterceptor);
+        List<Class<?>> outer = find(method, container).orElse(List.of());
+        long between = outer.stream()
+                .skip(outer.indexOf(OutsideInterceptor.class) + 1L)
+                .filter(interceptor -> !OURS.contains(interceptor))
+                .distinct() // Weld can report an interceptor twice.
+                .count();
+        boolean isTransactional = method.nearestAnnotations().stream()
+                .anyMatch(annotation -> annotation.annotationType().getName().equals(TRANSACTIONAL));
+        return !outer.contains(OutsideInterceptor.class) || between > (isTransactional ? 1 : 0);
     }
 
-    /** Examines the interceptors from the one that {@code isFirst} accepts. */
-    private static boolean areHarmless(
-            BeanMethod method, BeanContainer container, Predicate<Class<?>> isFirst, Predicate<Class<?>> isHarmless) {
+    /** Returns the outer interceptors in their order, or empty if they are not all known. */
+    private static Optional<List<Class<?>>> find(BeanMethod method, BeanContainer container) {
         List<Annotation> annotations = method.nearestAnnotations();
         // CDI does not report the interceptors of @Interceptors and of an ejb-jar.xml.
         if (annotations.stream().anyMatch(Interceptors.class::isInstance)
                 || (BeanMethod.isEjb(method.beanClass()) && EjbDescriptor.mayExist(method.beanClass()))) {
-            return false;
+            return Optional.empty();
         }
         try {
             Annotation[] bindings = annotations.stream()
                     .filter(annotation -> container.isInterceptorBinding(annotation.annotationType()))
                     .toArray(Annotation[]::new);
             Stream<Class<?>> outer = InterceptorOrder.resolved(container, bindings).stream()
-                    .dropWhile(isFirst.negate())
-                    .takeWhile(interceptor -> interceptor != InsideInterceptor.class)
-                    .filter(interceptor -> !OURS.contains(interceptor));
+                    .takeWhile(interceptor -> interceptor != InsideInterceptor.class);
             // In an EAR, the library may not see the interceptor of a binding. The binding then stands for it.
             Stream<Class<?>> unseen = Stream.of(bindings)
                     .filter(binding ->
                             InterceptorOrder.resolved(container, binding).isEmpty())
                     .map(Annotation::annotationType);
-            return Stream.concat(outer, unseen).allMatch(isHarmless);
+            return Optional.of(Stream.concat(outer, unseen).toList());
         } catch (RuntimeException unresolvable) {
-            return false;
+            return Optional.empty();
         }
     }
 }

@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
 import io.idempotent.IdempotencyException;
+import io.idempotent.LeaseLostException;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.TransactionLostException;
 import io.idempotent.testing.DatabaseSource;
@@ -139,6 +140,52 @@ class StaleWaitersTest {
 
         assertThatThrownBy(holder::get).isInstanceOf(IllegalStateException.class);
         assertThat(waiter.get()).isOne();
+    }
+
+    @Test
+    void waiterThatHasReadWhileTheHolderRan_isRejected_ifThatHolderFailsWithoutATransaction() throws Exception {
+        Caller<Integer> holder = held.holds(() -> otherNode.awaitWithoutTransaction(
+                article,
+                () -> held.before(() -> {
+                    otherNode.addOne(article);
+                    throw new IllegalStateException("The call fails as planned");
+                })));
+        Caller<Integer> waiter = new Caller<>(() -> stock.inTransaction(() -> {
+                    stock.readTotal(article);
+                    return stock.awaitWithoutTransaction(article, () -> stock.addOne(article));
+                }))
+                .untilItWaits();
+        held.release();
+
+        assertThatThrownBy(holder::get).isInstanceOf(IllegalStateException.class);
+        assertRejectedAsStale(waiter);
+    }
+
+    /** A transaction that outlasts the holder's lease sees that lease as expired, whether or not the holder has crashed. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lockWhoseSnapshotShowsAnExpiredLease_runsOnlyIfThatHolderHasNotCommitted(boolean commits) throws Exception {
+        Caller<Integer> holder =
+                held.holds(() -> otherNode.reject(article, () -> held.before(() -> otherNode.addOne(article))));
+        cluster.updateRecords(article, "lease_until = 1");
+
+        Callable<Integer> caller = () -> stock.inTransaction(() -> {
+            stock.readTotal(article);
+            if (commits) {
+                held.release();
+                holder.get();
+            }
+            return stock.reject(article, () -> stock.addOne(article));
+        });
+
+        if (commits) {
+            assertThatThrownBy(caller::call).isInstanceOf(OperationInProgressException.class);
+        } else {
+            assertThat(caller.call()).isOne();
+            held.release();
+            assertThatThrownBy(holder::get).isInstanceOf(LeaseLostException.class);
+        }
+        assertThat(stock.readTotal(article)).isOne();
     }
 
     /** The node does not know the row of the first lock, so the check of that lock begins the snapshot for good. */

@@ -107,6 +107,18 @@ public class Stock {
         return work.call();
     }
 
+    /** Without a caller's transaction, the work commits by itself. */
+    @Idempotent(
+            name = "bare-wait",
+            key = "#{article}",
+            whenSucceeded = WhenSucceeded.RUN_AGAIN,
+            whenInProgress = WhenInProgress.WAIT,
+            recovery = Recovery.RETRY,
+            waitLimit = "20s")
+    public int awaitWithoutTransaction(String article, Callable<Integer> work) throws Exception {
+        return work.call();
+    }
+
     /** This is no lock: a duplicate waits for the first call's result. */
     @Transactional(rollbackOn = Exception.class)
     @Idempotent(

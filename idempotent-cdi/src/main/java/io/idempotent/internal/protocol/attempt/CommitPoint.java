@@ -67,8 +67,9 @@ public final class CommitPoint {
             throw IdempotencyException.of(Refusal.FAILED, attempt.operationName());
         }
         if (attempt.hasReleasedLock()) {
-            // An interceptor that the container does not report is retrying a transaction whose lock has ended.
-            throw IdempotencyException.of(Refusal.LEASE_LOST, attempt.operationName());
+            String text = "its lock ended with its transaction, so the method did not run again. Retry from outside the"
+                    + " call, or declare the retrying interceptor with a binding on the method.";
+            throw IdempotencyException.of(Refusal.LEASE_LOST, attempt.operationName(), text, null);
         }
         if (!state.isInProgress()) {
             throw MethodRuns.tooLate(attempt);

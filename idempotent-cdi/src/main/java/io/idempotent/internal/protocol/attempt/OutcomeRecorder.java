@@ -26,6 +26,7 @@ import io.idempotent.internal.protocol.state.StoreState;
 import io.idempotent.internal.protocol.state.Transaction;
 import io.idempotent.internal.protocol.state.Transaction.End;
 import io.idempotent.internal.protocol.state.TransactionState.Scope;
+import io.idempotent.internal.protocol.store.CustomStore;
 import io.idempotent.internal.protocol.store.TransactionGuard;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.value.outcome.OutcomeWithResponse;
@@ -187,7 +188,9 @@ public final class OutcomeRecorder {
             return;
         }
         boolean needsDatabase = action == Action.RELEASE && attempt.steps().needsTransactions();
-        if (needsDatabase && TransactionGuard.routesByThread(attempt.store())) {
+        boolean mayRouteByThread =
+                attempt.store() instanceof CustomStore || TransactionGuard.routesByThread(attempt.store());
+        if (needsDatabase && mayRouteByThread) {
             // A background thread could reach another tenant's database.
             return;
         }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 import io.idempotent.WhenInProgress;
+import io.idempotent.internal.protocol.attempt.GuardedTransaction;
 import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.protocol.store.InPlaceClaims;
 import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
@@ -45,7 +46,12 @@ final class LockClaims {
     }
 
     static SnapshotRule ruleOf(Call call) {
-        return isCheckSuppressed(call) ? SnapshotRule.IGNORE : SnapshotRule.REJECT;
+        if (isCheckSuppressed(call)) {
+            return SnapshotRule.IGNORE;
+        }
+        return call.operation().transaction().isTransactional()
+                ? SnapshotRule.REJECT
+                : SnapshotRule.REJECT_EVEN_AFTER_FAILURE;
     }
 
     private static boolean isCheckSuppressed(Call call) {
@@ -62,11 +68,12 @@ final class LockClaims {
             return ordinaryClaim.get();
         }
         Reservation wanted = call.reservation(owner);
-        // After a rejected insert, a transaction can no longer drop a snapshot. So it waits longer for a connection.
-        Duration patience = inPlace.expectsRow(call.digest()) ? RecordReads.PROMPT : choosePatienceAfterInsert(call);
+        boolean triesInsert = !inPlace.expectsRow(call.digest());
+        Supplier<Optional<Sighting>> prepare = () -> inPlace.prepare(wanted);
+        Supplier<Optional<Sighting>> read = () -> reads.readWithin(RecordReads.PROMPT, watch, prepare)
+                .or(() -> triesInsert ? readPatiently(call, watch, inPlace, prepare) : Optional.empty());
         return inPlace.claimLock(wanted, ruleOf(call))
-                .or(() -> findRowAndClaim(
-                        call, wanted, inPlace, () -> reads.readWithin(patience, watch, () -> inPlace.prepare(wanted))))
+                .or(() -> findRowAndClaim(call, wanted, inPlace, read))
                 .orElseGet(() -> inPlace.claimAfterReading(wanted, ruleOf(call)));
     }
 
@@ -99,10 +106,15 @@ final class LockClaims {
         return wasRowReplaced ? Optional.of(Replies.IN_PROGRESS) : Optional.empty();
     }
 
-    private static Duration choosePatienceAfterInsert(Call call) {
+    /** After a rejected insert, a transaction can no longer drop a snapshot. So it waits longer for a second connection. */
+    private Optional<Sighting> readPatiently(
+            Call call, RecordWatch watch, InPlaceClaims inPlace, Supplier<Optional<Sighting>> prepare) {
+        if (Thread.currentThread().isInterrupted() || !GuardedTransaction.checked(call, inPlace::usesSnapshot)) {
+            return Optional.empty();
+        }
         Duration patience = Collections.min(
                 List.of(RecordReads.maxStall(call), call.definition().waitLimit()));
-        return Collections.max(List.of(patience, RecordReads.PROMPT));
+        return reads.read(watch, prepare, patience);
     }
 
     // The following methods serve a lock that does not wait.

@@ -25,7 +25,9 @@ public interface InPlaceClaims {
         /** The claim acquires the key, and does not look at the snapshot. */
         IGNORE,
         /** The claim replies with a {@link StaleSnapshotException}. */
-        REJECT
+        REJECT,
+        /** The same also applies if that holder has failed, because a method without a transaction cannot roll back. */
+        REJECT_EVEN_AFTER_FAILURE
     }
 
     /**
@@ -36,6 +38,13 @@ public interface InPlaceClaims {
 
     /** Returns whether this node expects the lock to have a row. If not, {@link #claimLock} tries to insert one. */
     boolean expectsRow(Digest digest);
+
+    /**
+     * Returns whether the caller's transaction reads from a snapshot, as it does above READ COMMITTED.
+     *
+     * @throws IllegalStateException if the database fails
+     */
+    boolean usesSnapshot();
 
     /** Claims the key of a lock by what this node remembers: it takes a prepared row, or else inserts one. */
     Optional<Acquisition> claimLock(Reservation reservation, SnapshotRule rule);

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import io.idempotent.internal.protocol.store.InPlaceClaims;
+import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
 import io.idempotent.internal.protocol.store.LruMaps;
 import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
 import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
@@ -81,6 +83,13 @@ final class SqlInPlaceClaims implements InPlaceClaims {
     @Override
     public boolean expectsRow(Digest digest) {
         return findKnownRow(digest).isPresent() || expectsUnknownRow(digest);
+    }
+
+    @Override
+    public boolean usesSnapshot() {
+        return new SqlRecordWatch(store)
+                .checkInCallersTransaction(session ->
+                        session.connection().getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED);
     }
 
     @Override

@@ -71,9 +71,16 @@ class LockClaimsTest extends WaitingFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, PT10S, PT0.5S", "false, PT10S, PT2S", "false, PT1S, PT1S", "false, PT0.05S, PT0.5S"})
-    void callWithoutASecondConnection_readsInItsTransaction_butLaterAfterARejectedInsert(
-            boolean expectsRow, Duration limit, Duration patience) {
+    @CsvSource({
+        "true, true, PT10S, PT0.5S",
+        "false, true, PT10S, PT2S",
+        "false, false, PT10S, PT0.5S",
+        "false, true, PT1S, PT1S",
+        "false, true, PT0.05S, PT0.5S"
+    })
+    void callWithoutASecondConnection_readsInItsTransaction_butLaterIfThatLeavesASnapshot(
+            boolean expectsRow, boolean usesSnapshot, Duration limit, Duration patience) {
+        claims.usesSnapshot = usesSnapshot;
         node.waiting(limit);
         claims.expectsRow = expectsRow;
         node.backgroundExecutor = stuckReads::add;
@@ -153,6 +160,7 @@ class LockClaimsTest extends WaitingFixture {
     private final class StagedClaims implements InPlaceClaims {
         Sighting sighting = RELEASED;
         boolean expectsRow = true;
+        boolean usesSnapshot = true;
 
         /** How many claims find another row than the read before them has found. */
         int misses;
@@ -184,6 +192,11 @@ class LockClaimsTest extends WaitingFixture {
         public Acquisition claimAfterReading(Reservation reservation, SnapshotRule rule) {
             readsInTransaction++;
             return store.claim(reservation, Completion.FREE);
+        }
+
+        @Override
+        public boolean usesSnapshot() {
+            return usesSnapshot;
         }
 
         @Override

@@ -5,13 +5,17 @@ package io.idempotent.internal.protocol.call;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.OperationInProgressException;
+import io.idempotent.TransactionBoundary;
 import io.idempotent.TransactionLostException;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.protocol.operation.Call;
+import io.idempotent.internal.protocol.operation.Operation;
+import io.idempotent.internal.protocol.store.CustomStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -125,6 +129,24 @@ class LockReleaseTest {
                 .isInstanceOf(TransactionLostException.class);
 
         assertThat(waitsOfNextCaller).containsExactly(Duration.ofSeconds(10));
+    }
+
+    @Test
+    void rollbackThatACustomStoreRecords_isSentByTheCallsOwnThread() {
+        Call plain = application.call(1);
+        Operation operation = TestOperations.of(
+                "pay",
+                new CustomStore(application.store.transactional()),
+                plain.operation().outcomes(),
+                TransactionBoundary.CALLERS,
+                Map.of("whenSucceeded", WhenSucceeded.RUN_AGAIN));
+        Call call = new Call(operation, plain.digest(), plain.fingerprint(), plain.origin());
+
+        assertThatThrownBy(() -> application.transactional(call, () -> failAfter(() -> {})))
+                .hasMessage("The call fails as planned");
+
+        assertThat(application.background).isEmpty();
+        assertThat(application.store.releases).hasSize(1);
     }
 
     @ParameterizedTest

@@ -60,11 +60,8 @@ class InnoDbClaim extends StandardClaim {
     @Override
     boolean delete(Row row) throws SQLException {
         if (row.state() == State.IN_PROGRESS) {
-            boolean mayMissCommit = claim.findRelease(row)
-                    .filter(release -> release.rule() == SnapshotRule.REJECT)
-                    .isPresent();
-            if (mayMissCommit) {
-                // The row has changed since the snapshot, so claimInPlace finds out whether its attempt has committed.
+            if (claim.isLock() && chooseRule(row) != SnapshotRule.IGNORE) {
+                // The row's attempt may have committed since the snapshot, which claimInPlace finds out.
                 return false;
             }
             session.update(InnoDbDialect.ADD_EXPIRED_LEASE, row.asRead());
@@ -99,6 +96,10 @@ class InnoDbClaim extends StandardClaim {
         if (discard == Discard.TIMED_OUT && row.state() != State.IN_PROGRESS) {
             return takeover.run(old, SnapshotRule.IGNORE);
         }
-        return discard == Discard.CHANGED && claim.isLock() ? takeover.run(old, SnapshotRule.REJECT) : Optional.empty();
+        return discard == Discard.CHANGED && claim.isLock() ? takeover.run(old, chooseRule(row)) : Optional.empty();
+    }
+
+    private SnapshotRule chooseRule(Row row) {
+        return claim.findRelease(row).map(Claim.Release::rule).orElse(SnapshotRule.REJECT);
     }
 }

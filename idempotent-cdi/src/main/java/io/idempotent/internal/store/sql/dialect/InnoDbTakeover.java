@@ -61,7 +61,11 @@ final class InnoDbTakeover {
     private final Claim claim;
     private final boolean mayWait;
 
-    /** Creates an instance. If the call may wait, it is not left to do so with a running reservation's row locked. */
+    /**
+     * Creates an instance for one claim.
+     *
+     * @param mayWait whether the call may wait after the reply "in progress"; see {@link #leaveLocked}
+     */
     InnoDbTakeover(Dialect dialect, Session session, Claim claim, boolean mayWait) {
         this.mayWait = mayWait;
         this.dialect = dialect;
@@ -80,8 +84,8 @@ final class InnoDbTakeover {
 
     /** Returns empty if the row is gone. */
     Optional<Acquisition> run(OldRow old, SnapshotRule rule) throws SQLException {
-        if (rule == SnapshotRule.REJECT) {
-            return runUnlessStale(old);
+        if (rule != SnapshotRule.IGNORE) {
+            return runUnlessStale(old, rule);
         }
         Locking locking = lock(old);
         return locking instanceof Locking.Locked locked ? Optional.of(take(locked.row(), old)) : replyTo(locking);
@@ -92,12 +96,14 @@ final class InnoDbTakeover {
      * so it must follow the lock. If this is the transaction's first use of InnoDB, the savepoint then drops both the
      * snapshot and the lock, and the row is locked again. The transaction can so wait for a second lock, too.
      */
-    private Optional<Acquisition> runUnlessStale(OldRow old) throws SQLException {
+    private Optional<Acquisition> runUnlessStale(OldRow old, SnapshotRule rule) throws SQLException {
         InnoDbSavepoint start = InnoDbSavepoint.setForClaim(session);
         return withFreeRow(old, start, current -> {
             Optional<Row> inSnapshot = read(READ, old);
             start.rollBack(session);
-            return inSnapshot.filter(seen -> showsLastCommit(seen, current)).isPresent()
+            return inSnapshot
+                            .filter(seen -> showsLastCommit(seen, current, rule))
+                            .isPresent()
                     ? withFreeRow(old, start, again -> Optional.of(take(again, old)))
                     : Optional.of(StaleSnapshotException.ofChangedRow(old));
         });
@@ -119,10 +125,11 @@ final class InnoDbTakeover {
     }
 
     /** A holder that has reserved the key owns the row both before and after its commit, so the states must be compared. */
-    private static boolean showsLastCommit(Row inSnapshot, Row current) {
-        boolean hasCommittedSince =
-                inSnapshot.state() == State.IN_PROGRESS && current.state().committed();
-        return inSnapshot.owner().equals(current.owner()) && !hasCommittedSince;
+    private static boolean showsLastCommit(Row inSnapshot, Row current, SnapshotRule rule) {
+        boolean mayHaveCommitted = current.state().committed()
+                || (current.state().isReleased() && rule == SnapshotRule.REJECT_EVEN_AFTER_FAILURE);
+        boolean missesCommit = inSnapshot.state() == State.IN_PROGRESS && mayHaveCommitted;
+        return inSnapshot.owner().equals(current.owner()) && !missesCommit;
     }
 
     /**
