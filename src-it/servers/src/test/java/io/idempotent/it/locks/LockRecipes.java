@@ -97,6 +97,12 @@ final class LockRecipes {
         }
         cases.add(checked("a retried delivery is replayed without the lock", this::replayBesideAHeldKey));
         cases.add(checked("a caller waits and runs after its pool was full", this::waitAfterAFullPool));
+        for (boolean rollsBack : List.of(false, true)) {
+            cases.add(checked(
+                    "a lock is free while an observer follows its " + (rollsBack ? "rollback" : "commit"),
+                    () -> traffic.runBesideAnObserver(
+                            rollsBack, StockCall.of(last, UNCHECKED_IN_OWN_TRANSACTION, traffic.newArticle()))));
+        }
         return cases;
     }
 

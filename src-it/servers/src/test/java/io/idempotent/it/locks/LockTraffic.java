@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.idempotent.it.locks.app.SlowObserver;
 import io.idempotent.it.locks.app.Stock;
 import io.idempotent.it.locks.app.StockResource;
 import io.idempotent.it.server.BuildOutputs;
@@ -124,13 +125,24 @@ public final class LockTraffic implements AutoCloseable {
 
     /** Makes a call that must return, while other work occupies so many connections of its node. */
     void runBesideOccupiedConnections(int count, StockCall call) {
-        LockObserver.Stop stop = observer.stopNextHolder(Stock.POOL);
-        CompletableFuture<?> occupying = call.node().callLater("stock/occupy?count=" + count);
+        runBeside(Stock.POOL, "stock/occupy?count=" + count, call);
+    }
+
+    /** Makes a call that must return, while a CDI observer keeps the lock's previous holder busy after its transaction. */
+    void runBesideAnObserver(boolean rollsBack, StockCall call) {
+        String path = "stock/observed?rollsBack=" + rollsBack + "&article="
+                + call.articles().get(0);
+        runBeside(SlowObserver.VISIT, path, call);
+    }
+
+    private void runBeside(String visit, String path, StockCall call) {
+        LockObserver.Stop stop = observer.stopNextHolder(visit);
+        CompletableFuture<?> other = call.node().callLater(path);
         try (stop) {
             Eventually.holds(LIMIT, stop::isReached);
             run(call);
         }
-        occupying.join();
+        other.join();
     }
 
     /** Lets the holder keep its lock until all other calls wait or have failed, and returns their responses. */

@@ -76,7 +76,7 @@ public class Stock {
     }
 
     /** The test sees each holder here, between its read and its write, and can stop it. */
-    private void visitObserver(String article) {
+    public void visitObserver(String article) {
         try (InputStream response =
                 URI.create(settings.getProperty("observer") + article).toURL().openStream()) {
             response.readAllBytes();

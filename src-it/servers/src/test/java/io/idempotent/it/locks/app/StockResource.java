@@ -51,6 +51,9 @@ public class StockResource {
     UncheckedLock unchecked;
 
     @Inject
+    SlowObserver slowObserver;
+
+    @Inject
     Idempotency idempotency;
 
     /** Returns the number of calls that have found their lock taken, and wait in the library. */
@@ -69,6 +72,12 @@ public class StockResource {
     @Path("occupy")
     public void occupyConnections(@QueryParam("count") int count) throws NamingException, SQLException {
         stock.occupyConnections(count);
+    }
+
+    @POST
+    @Path("observed")
+    public void holdObservedLock(@QueryParam("article") String article, @QueryParam("rollsBack") boolean rollsBack) {
+        slowObserver.holdLock(article, rollsBack);
     }
 
     @POST
