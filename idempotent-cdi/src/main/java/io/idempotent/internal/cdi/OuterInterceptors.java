@@ -13,6 +13,7 @@ import jakarta.interceptor.Interceptors;
 
 import io.idempotent.internal.cdi.check.BeanMethod;
 import io.idempotent.internal.support.platform.EjbDescriptor;
+import io.idempotent.internal.support.platform.ServerNames;
 
 /**
  * Finds the interceptors that run outside {@link InsideInterceptor}. They get a result after the library has stored it,
@@ -41,7 +42,8 @@ final class OuterInterceptors {
         List<Class<?>> outer = find(method, container).orElse(List.of());
         long between = outer.stream()
                 .skip(outer.indexOf(OutsideInterceptor.class) + 1L)
-                .filter(interceptor -> !OURS.contains(interceptor))
+                .filter(interceptor ->
+                        !OURS.contains(interceptor) && !ServerNames.isBesideTransactionInterceptor(interceptor))
                 .distinct() // Weld can report an interceptor twice.
                 .count();
         boolean isTransactional = method.nearestAnnotations().stream()

@@ -135,4 +135,11 @@ public final class ServerNames {
     public static boolean isTransactionInterceptor(Class<?> interceptor) {
         return TRANSACTIONAL.matcher(interceptor.getName()).find() && !ReactiveTransactions.areBegunBy(interceptor);
     }
+
+    /** Returns whether this is the second interceptor that Payara and GlassFish bind to {@code @Transactional}. It never retries. */
+    public static boolean isBesideTransactionInterceptor(Class<?> interceptor) {
+        return interceptor
+                .getName()
+                .equals("org.glassfish.jersey.ext.cdi1x.transaction.internal.WebAppExceptionInterceptor");
+    }
 }

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -262,7 +263,8 @@ class PurgeTest extends AbstractSqlTest {
             lockRows(locked);
         });
         try {
-            return work.runIn(new AskingWithin(() -> lockRows(free.remove())));
+            return work.runIn(
+                    new AskingWithin(() -> Optional.ofNullable(free.poll()).ifPresent(this::lockRows)));
         } finally {
             other.runs(() -> server().userTransaction().rollback());
         }
