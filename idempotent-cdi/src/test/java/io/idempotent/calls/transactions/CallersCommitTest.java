@@ -38,9 +38,7 @@ import io.idempotent.testing.ForwardingPool;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.TestDatabase;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -48,11 +46,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** What the library checks and records when a transaction ends, after its calls have returned. */
 class CallersCommitTest {
-    private static final String URL = TestDatabase.H2.newUrl();
-    private static final AtomicReference<Callable<Connection>> CONNECTIONS = new AtomicReference<>();
+    private final String url = TestDatabase.H2.newUrl();
+    private final AgroalDataSource pool = JtaServer.pool(url, 5);
+    private final AtomicReference<Callable<Connection>> connections = new AtomicReference<>(pool::getConnection);
 
-    private static AgroalDataSource pool;
-    private static Application application;
+    /** Each test has its own application, because the library logs an outage only once. */
+    private final Application application = start();
 
     private final String order = UUID.randomUUID().toString();
     private final Timer caller = application.bean(Timer.class);
@@ -69,13 +68,10 @@ class CallersCommitTest {
         }
     }
 
-    @BeforeAll
-    static void start() {
-        pool = JtaServer.pool(URL, 5);
-        CONNECTIONS.set(pool::getConnection);
+    private Application start() {
         AgroalDataSource source = ForwardingPool.of((method, arguments) ->
-                method.getName().equals("getConnection") ? CONNECTIONS.get().call() : method.invoke(pool, arguments));
-        application = Application.start(
+                method.getName().equals("getConnection") ? connections.get().call() : method.invoke(pool, arguments));
+        Application started = Application.start(
                 TestDatabase.H2,
                 source,
                 Map.of(
@@ -88,21 +84,18 @@ class CallersCommitTest {
                 Timer.class,
                 Stages.class,
                 Ledger.class);
-        application.execute(Ledger.table(TestDatabase.H2));
+        started.execute(Ledger.table(TestDatabase.H2));
+        return started;
     }
 
     @AfterEach
-    void restore() {
-        CONNECTIONS.set(pool::getConnection);
+    void stop() {
+        connections.set(pool::getConnection);
         log.close();
-    }
-
-    @AfterAll
-    static void stop() {
         application.close();
     }
 
-    private static IdempotentOperation<Void> operation(String name) {
+    private IdempotentOperation<Void> operation(String name) {
         return application.bean(Idempotency.class).operation(name).build();
     }
 
@@ -115,7 +108,7 @@ class CallersCommitTest {
     void poolThatEnlistsNothingDuringTheCommit_causesNoWarning() throws Exception {
         caller.fire(() -> {
             book("book");
-            CONNECTIONS.set(() -> DriverManager.getConnection(URL));
+            connections.set(() -> DriverManager.getConnection(url));
         });
 
         assertThat(ledger.rows(order)).isOne();
@@ -126,11 +119,11 @@ class CallersCommitTest {
     void poolThatGivesNoConnectionDuringTheCommit_letsItPass() throws Exception {
         caller.fire(() -> {
             book("book");
-            CONNECTIONS.set(() -> {
+            connections.set(() -> {
                 throw new SQLException("The transaction is completing", "25000");
             });
         });
-        CONNECTIONS.set(pool::getConnection);
+        connections.set(pool::getConnection);
 
         assertThat(ledger.rows(order)).isOne();
     }
@@ -139,14 +132,14 @@ class CallersCommitTest {
     void checkThatFails_failsTheCommit() throws Exception {
         assertThatThrownBy(() -> caller.fire(() -> {
                     book("book");
-                    CONNECTIONS.set(() -> {
+                    connections.set(() -> {
                         Connection broken = pool.getConnection();
                         broken.close();
                         return broken;
                     });
                 }))
                 .hasStackTraceContaining("reported an error before the commit");
-        CONNECTIONS.set(pool::getConnection);
+        connections.set(pool::getConnection);
 
         assertThat(ledger.rows(order)).isZero();
     }
@@ -167,7 +160,7 @@ class CallersCommitTest {
         });
     }
 
-    private static IdempotentOperation<Void> withOptionalKey(String name) {
+    private IdempotentOperation<Void> withOptionalKey(String name) {
         return application.bean(Idempotency.class).operation(name).optionalKey().build();
     }
 
@@ -218,7 +211,7 @@ class CallersCommitTest {
 
         assertThatThrownBy(() -> load.runBatch(lines, load::key, line -> {
                     application.execute("CREATE TABLE staging(line INT)");
-                    CONNECTIONS.set(() -> {
+                    connections.set(() -> {
                         refused.countDown();
                         throw new SQLException("Connection refused", "08001");
                     });
@@ -226,7 +219,7 @@ class CallersCommitTest {
                 }))
                 .hasMessage("Connection lost");
         assertThat(refused.await(1, TimeUnit.MINUTES)).isTrue();
-        CONNECTIONS.set(pool::getConnection);
+        connections.set(pool::getConnection);
 
         Eventually.holds(
                 Duration.ofSeconds(20),
@@ -258,7 +251,7 @@ class CallersCommitTest {
     }
 
     private void failToEnlist(SQLException cause) {
-        CONNECTIONS.set(() -> {
+        connections.set(() -> {
             throw new SQLException("IJ000461: Could not enlist in transaction", cause);
         });
         for (int i = 0; i < 3; i++) {
