@@ -19,9 +19,9 @@ import io.idempotent.KeyType;
 
 import static shop.Shop.ran;
 
-/** Endpoints whose commit stores a draft of an XML response. */
+/** Endpoints whose commit stores a draft of an XML response. They name a charset, which RESTEasy would otherwise add. */
 @Path("receipts")
-@Produces("application/xml")
+@Produces("application/xml;charset=UTF-8")
 @ApplicationScoped
 public class Receipts {
     @XmlRootElement

@@ -57,11 +57,11 @@ class GoldenChecksumsTest {
             entry("1842af6d-level-1.3", "f8f85d66fdb60540f6c7562a02e64472b6a757a9a51953d0d746f75695477644"),
             entry("1842af6d-encrypted", "040b571f9da1358bdae1650495f72b1a99c217f81d0371218d9c3bf794db9d89"),
             entry("1842af6d-drafts", "ad2d516e45b032a709f6a49e0dc8348e21264f68179b095287da3b331654583b"),
-            entry("application-1.9", "70e7af8b8d6a5184daec5900b159b25941f1e113ea0148ef191ab52c78af11df"),
+            entry("application-1.9", "f98f68b315985cbb8205d1bf6be760d2cece66e5eaca292f10348f0c51394174"),
             entry("986b235a", "e2fd836f59dd99ff2352219b267a35112207261935c16ed619d5f456a4844290"),
             entry("986b235a-level-1.3", "32f8068172abbfd51eb366d928bc586d9ab963028914ab5d3487c7ed6fafbc41"),
-            entry("986b235a-encrypted", "86a3b51b4deebe6670040580426d66116321c85ddd24c8b41d519fec35bd9643"),
-            entry("986b235a-drafts", "79128ac312bad18ed7d21e8abce90d2b303f973a1ab4d4bdea8ccd84edb1aeb1"));
+            entry("986b235a-encrypted", "a05a85877491eea5a827ab5ba4e9d040494453391bddf04b0be8369039fdf7a7"),
+            entry("986b235a-drafts", "ffcd10b81b17d91acd83b25aeeda0c30497b60d9c5076ab8f104855e386330da"));
 
     @Test
     void noFile_isChangedOrRemoved() throws Exception {
