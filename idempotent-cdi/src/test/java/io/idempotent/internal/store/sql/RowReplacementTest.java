@@ -5,6 +5,8 @@ package io.idempotent.internal.store.sql;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.idempotent.internal.protocol.store.InPlaceClaims;
+import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
 import io.idempotent.internal.store.sql.Row.FencingToken;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.spi.Digest;
@@ -16,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A reservation meets a retired row, whose index entry a rejected insert has locked in an open transaction. */
 @OnDatabases(TestDatabase.MARIADB)
@@ -28,9 +29,15 @@ class RowReplacementTest extends AbstractSqlTest {
         Hold earlier = acquired(digest);
         store.release(earlier);
         store.watch().inPlaceClaims().orElseThrow().prepare(reservation(digest));
+        InPlaceClaims otherNode = new SqlStore(fixture.database(server().newTransaction()))
+                .watch()
+                .inPlaceClaims()
+                .orElseThrow();
         other.runs(() -> {
             server().userTransaction().begin();
-            assertThatThrownBy(() -> fixture.insertOpenly(digest)).hasStackTraceContaining("Duplicate entry");
+            assertThat(otherNode.claimLock(reservation(digest), SnapshotRule.REJECT))
+                    .as("the reply to a rejected insert")
+                    .isEmpty();
         });
         AtomicBoolean isOpen = new AtomicBoolean(true);
         JtaServer.Action end = () -> {
