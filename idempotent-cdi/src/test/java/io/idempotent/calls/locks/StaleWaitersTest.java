@@ -188,6 +188,38 @@ class StaleWaitersTest {
         assertThat(stock.readTotal(article)).isOne();
     }
 
+    /** Only a holder without a transaction leaves its write behind, which the caller's snapshot misses. */
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+    void lockWhoseSnapshotShowsAnExpiredLease_runsAfterThatHoldersFailure_onlyIfItHasRolledBack(
+            boolean rollsBack, boolean routesByThread) throws Exception {
+        if (routesByThread) {
+            showSecondDatabase();
+        }
+        Callable<Integer> fail = () -> held.before(() -> {
+            otherNode.addOne(article);
+            throw new IllegalStateException("The call fails as planned");
+        });
+        Caller<Integer> holder = held.holds(
+                () -> rollsBack ? otherNode.reject(article, fail) : otherNode.rejectWithoutTransaction(article, fail));
+        cluster.updateRecords(article, "lease_until = 1");
+
+        Callable<Integer> addOne = () -> stock.addOne(article);
+        Callable<Integer> caller = () -> stock.inTransaction(() -> {
+            stock.readTotal(article);
+            held.release();
+            assertThatThrownBy(holder::get).isInstanceOf(IllegalStateException.class);
+            return rollsBack ? stock.reject(article, addOne) : stock.rejectWithoutTransaction(article, addOne);
+        });
+
+        if (rollsBack) {
+            assertThat(caller.call()).isOne();
+        } else {
+            assertThatThrownBy(caller::call).isInstanceOf(OperationInProgressException.class);
+        }
+        assertThat(stock.readTotal(article)).isOne();
+    }
+
     /** The node does not know the row of the first lock, so the check of that lock begins the snapshot for good. */
     @Test
     void secondLockOfATransaction_isRejected_ifTheCheckOfTheFirstHasBegunTheSnapshot() throws Exception {

@@ -119,6 +119,15 @@ public class Stock {
         return work.call();
     }
 
+    @Idempotent(
+            name = "bare-reject",
+            key = "#{article}",
+            whenSucceeded = WhenSucceeded.RUN_AGAIN,
+            recovery = Recovery.RETRY)
+    public int rejectWithoutTransaction(String article, Callable<Integer> work) throws Exception {
+        return work.call();
+    }
+
     /** This is no lock: a duplicate waits for the first call's result. */
     @Transactional(rollbackOn = Exception.class)
     @Idempotent(

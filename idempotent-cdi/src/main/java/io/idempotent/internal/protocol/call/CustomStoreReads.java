@@ -54,7 +54,7 @@ final class CustomStoreReads {
     /** Returns empty if the read fails or is late. */
     Optional<Acquisition> read(Call call) {
         CustomStore store = (CustomStore) call.operation().store();
-        return reads.readWithin(RecordReads.PROMPT, store, () -> inspect(store, call));
+        return reads.readPromptly(store, () -> inspect(store, call));
     }
 
     private static Optional<Acquisition> inspect(CustomStore store, Call call) {

@@ -2,9 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol.call;
 
-import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -14,6 +11,7 @@ import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.protocol.store.InPlaceClaims;
 import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
 import io.idempotent.internal.protocol.store.RecordWatch;
+import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
 import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
 import io.idempotent.internal.protocol.store.Replies;
 import io.idempotent.internal.protocol.store.StaleSnapshotException;
@@ -58,6 +56,20 @@ final class LockClaims {
         return call.operation().warnings().isSuppressed(Message.LOCK_NEWER_THAN_SNAPSHOT);
     }
 
+    /**
+     * An ordinary claim does not know its operation, and so checks the snapshot by the strictest rule. If it has rejected
+     * a lock that has a milder rule, this method claims the row again, which that claim has already locked.
+     */
+    static Acquisition applyOwnRule(Call call, Owner owner, Acquisition reply) {
+        OldRow row = StaleSnapshotException.findChangedRow(reply).orElse(null);
+        if (row == null || ruleOf(call) == SnapshotRule.REJECT_EVEN_AFTER_FAILURE) {
+            return reply;
+        }
+        return RecordWatch.of(call.operation().store())
+                .map(watch -> watch.claimAfter(row.owner(), call.reservation(owner), Completion.FREE, ruleOf(call)))
+                .orElse(reply);
+    }
+
     // The following methods serve a lock that waits.
 
     /** Makes the lock's first try. It claims the key in place if the database can, and otherwise in the ordinary way. */
@@ -70,7 +82,7 @@ final class LockClaims {
         Reservation wanted = call.reservation(owner);
         boolean triesInsert = !inPlace.expectsRow(call.digest());
         Supplier<Optional<Sighting>> prepare = () -> inPlace.prepare(wanted);
-        Supplier<Optional<Sighting>> read = () -> reads.readWithin(RecordReads.PROMPT, watch, prepare)
+        Supplier<Optional<Sighting>> read = () -> reads.readPromptly(watch, prepare)
                 .or(() -> triesInsert ? readPatiently(call, watch, inPlace, prepare) : Optional.empty());
         return inPlace.claimLock(wanted, ruleOf(call))
                 .or(() -> findRowAndClaim(call, wanted, inPlace, read))
@@ -112,9 +124,7 @@ final class LockClaims {
         if (Thread.currentThread().isInterrupted() || !GuardedTransaction.checked(call, inPlace::usesSnapshot)) {
             return Optional.empty();
         }
-        Duration patience = Collections.min(
-                List.of(RecordReads.maxStall(call), call.definition().waitLimit()));
-        return reads.read(watch, prepare, patience);
+        return reads.readPatiently(call, watch, prepare);
     }
 
     // The following methods serve a lock that does not wait.
@@ -129,10 +139,9 @@ final class LockClaims {
         }
         Reservation wanted = call.reservation(owner);
         Optional<Sighting> released = findReleased(call, wanted, first);
-        Acquisition second = released.isPresent()
+        Acquisition reply = released.isPresent()
                 ? claimIfSuppressed(call, wanted, released.get()).orElseGet(ordinaryClaim)
                 : first;
-        Acquisition reply = ignoreSnapshotIfSuppressed(call, wanted, second);
         boolean isStale = StaleSnapshotException.findChangedRow(reply).isPresent();
         boolean isStillHidden = released.isPresent()
                 && isTurnedAway(reply)
@@ -141,13 +150,6 @@ final class LockClaims {
             warnOfFreeLock(call);
         }
         return isStale ? Replies.IN_PROGRESS : reply;
-    }
-
-    /** The ordinary claim cannot know that the check is suppressed, but it has already locked the row. */
-    private static Acquisition ignoreSnapshotIfSuppressed(Call call, Reservation wanted, Acquisition reply) {
-        return StaleSnapshotException.findChangedRow(reply)
-                .flatMap(row -> claimIfSuppressed(call, wanted, new Sighting.Free(Optional.of(row))))
-                .orElse(reply);
     }
 
     private static Optional<Acquisition> claimIfSuppressed(Call call, Reservation wanted, Sighting seen) {
@@ -179,7 +181,7 @@ final class LockClaims {
         if (watch == null || StaleSnapshotException.findChangedRow(reply).isPresent()) {
             return Optional.empty();
         }
-        Optional<Sighting> seen = reads.readWithin(RecordReads.PROMPT, watch, () -> watch.probe(wanted));
+        Optional<Sighting> seen = reads.readPromptly(watch, () -> watch.probe(wanted));
         if (seen.isEmpty() && call.definition().whenInProgress() == WhenInProgress.SKIP) {
             String text =
                     "a call is skipped, but the pool had no free connection to confirm that another call holds the"

@@ -4,6 +4,7 @@ package io.idempotent.internal.protocol.call;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -103,6 +104,55 @@ class LockClaimsTest extends WaitingFixture {
         node.backgroundExecutor = Runnable::run;
         assertThat(start(Way.JOINED).outcome()).isEqualTo(RAN);
         assertThat(claims.readsInTransaction).isEqualTo(2);
+    }
+
+    /** Each read gets its connection only after its caller has given up, as if the callers held the whole pool. */
+    @ParameterizedTest
+    @CsvSource({"true, 500", "false, 2000"})
+    void lastingShortage_stallsCallsBriefly_untilItHasEnded(boolean expectsRow, long firstStall) {
+        node.waiting(Duration.ofSeconds(10));
+        claims.expectsRow = expectsRow;
+        node.backgroundExecutor = stuckReads::add;
+
+        assertThat(measureStalls(4)).containsExactly(firstStall, 500L, 50L, 50L);
+        stage.runFor(Duration.ofSeconds(10));
+        assertThat(measureStalls(2)).containsExactly(500L, 50L);
+        stage.runFor(Duration.ofSeconds(20));
+        assertThat(measureStalls(3)).containsExactly(firstStall, 500L, 50L);
+    }
+
+    @Test
+    void lastingShortage_doesNotKeepCallsFromAPoolThatHasRecovered() {
+        node.backgroundExecutor = stuckReads::add;
+        measureStalls(3);
+        node.backgroundExecutor = Runnable::run;
+
+        assertThat(start(Way.JOINED).outcome()).isEqualTo(RAN);
+
+        assertThat(claims.readsInTransaction).isEqualTo(3);
+    }
+
+    @Test
+    void lateRead_countsOnce_althoughSeveralCallsGiveUpOnIt() {
+        node.backgroundExecutor = stuckReads::add;
+        Stage.Actor first = start(Way.JOINED);
+        Stage.Actor second = stage.start(node, () -> node.inOwnTransaction(() -> node.plain(node.call(2), () -> RAN)));
+        assertThat(List.of(first.outcome(), second.outcome())).containsOnly(RAN);
+        stuckReads.remove().run();
+
+        assertThat(measureStalls(1)).containsExactly(500L);
+    }
+
+    /** Returns how many milliseconds each of these calls takes, one after the other. */
+    private List<Long> measureStalls(int calls) {
+        List<Long> stalls = new ArrayList<>();
+        while (stalls.size() < calls) {
+            Stage.Actor call = start(Way.JOINED);
+            assertThat(call.outcome()).isEqualTo(RAN);
+            stalls.add(call.duration().toMillis());
+            stuckReads.remove().run();
+        }
+        return stalls;
     }
 
     @ParameterizedTest

@@ -99,7 +99,8 @@ class InnoDbClaim extends StandardClaim {
         return discard == Discard.CHANGED && claim.isLock() ? takeover.run(old, chooseRule(row)) : Optional.empty();
     }
 
+    /** Without a known rule, the strictest one applies, and {@code LockClaims} claims again if its own is milder. */
     private SnapshotRule chooseRule(Row row) {
-        return claim.findRelease(row).map(Claim.Release::rule).orElse(SnapshotRule.REJECT);
+        return claim.findRelease(row).map(Claim.Release::rule).orElse(SnapshotRule.REJECT_EVEN_AFTER_FAILURE);
     }
 }
