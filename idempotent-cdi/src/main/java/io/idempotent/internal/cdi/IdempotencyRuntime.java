@@ -218,7 +218,7 @@ public class IdempotencyRuntime {
                 () -> InterceptorOrder.problems(server.container()),
                 () -> bridge.flatMap(HttpBridge::joinedCalls),
                 () -> request.flatMap(RequestState::user),
-                method -> OuterInterceptors.mayRetryTransaction(method, server.container()));
+                () -> OuterInterceptors.mayRetryEveryTransaction(server.container()));
     }
 
     private DeployedApplication application() {

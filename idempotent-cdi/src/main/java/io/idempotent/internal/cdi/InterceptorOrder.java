@@ -39,7 +39,7 @@ final class InterceptorOrder {
     /**
      * Returns the interceptors, in order, that the container would run around an idempotent and transactional method.
      */
-    private static List<Class<?>> resolveOrder(BeanContainer container) {
+    static List<Class<?>> resolveOrder(BeanContainer container) {
         Annotation idempotent = OutsideInterceptor.class.getAnnotation(Idempotent.class);
         Optional<Annotation> transactional = findTransactional(container);
         try {
@@ -63,7 +63,7 @@ final class InterceptorOrder {
      * Returns an instance of {@code @Transactional}, taken from a method of {@link ContainerTransactions}. Returns
      * empty if the server has no transactions.
      */
-    private static Optional<Annotation> findTransactional(BeanContainer container) {
+    static Optional<Annotation> findTransactional(BeanContainer container) {
         try {
             Method method = ContainerTransactions.class.getMethod("required", Callable.class);
             return Arrays.stream(method.getAnnotations())

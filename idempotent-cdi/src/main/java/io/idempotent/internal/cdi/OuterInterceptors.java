@@ -3,16 +3,20 @@
 package io.idempotent.internal.cdi;
 
 import java.lang.annotation.Annotation;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import jakarta.enterprise.inject.spi.BeanContainer;
 import jakarta.interceptor.Interceptors;
+import jakarta.interceptor.InvocationContext;
 
 import io.idempotent.internal.cdi.check.BeanMethod;
 import io.idempotent.internal.support.platform.EjbDescriptor;
+import io.idempotent.internal.support.platform.InvocationBindings;
 import io.idempotent.internal.support.platform.ServerNames;
 
 /**
@@ -22,13 +26,11 @@ import io.idempotent.internal.support.platform.ServerNames;
 final class OuterInterceptors {
     private static final List<Class<?>> OURS = List.of(OutsideInterceptor.class, ResourceInterceptor.class);
 
-    private static final String TRANSACTIONAL = "jakarta.transaction.Transactional";
-
     private OuterInterceptors() {}
 
     /** Returns whether all outer interceptors of the method are known, and are harmless or the library's own. */
     static boolean areHarmless(BeanMethod method, BeanContainer container, Predicate<Class<?>> isHarmless) {
-        return find(method, container)
+        return find(method, method.nearestAnnotations(), container)
                 .filter(outer -> outer.stream().allMatch(one -> OURS.contains(one) || isHarmless.test(one)))
                 .isPresent();
     }
@@ -38,22 +40,45 @@ final class OuterInterceptors {
      * and {@link InsideInterceptor}, as {@code @Retry} does at the priority 180. It could run the method again after a
      * rollback.
      */
-    static boolean mayRetryTransaction(BeanMethod method, BeanContainer container) {
-        List<Class<?>> outer = find(method, container).orElse(List.of());
-        long between = outer.stream()
-                .skip(outer.indexOf(OutsideInterceptor.class) + 1L)
+    static boolean mayRetryTransaction(InvocationContext invocation, BeanContainer container) {
+        BeanMethod method =
+                new BeanMethod(invocation.getMethod(), invocation.getTarget().getClass());
+        Map<Class<?>, Annotation> annotations = new LinkedHashMap<>();
+        Stream.concat(method.nearestAnnotations().stream(), InvocationBindings.of(invocation))
+                .forEach(annotation -> annotations.putIfAbsent(annotation.annotationType(), annotation));
+        boolean isTransactional = InterceptorOrder.findTransactional(container)
+                .filter(transactional -> annotations.containsKey(transactional.annotationType()))
+                .isPresent();
+        List<Class<?>> outer =
+                find(method, List.copyOf(annotations.values()), container).orElse(List.of());
+        return hasOtherInterceptor(outer, isTransactional);
+    }
+
+    /** Returns the same for the transactions that the library begins for a builder's operation. */
+    static boolean mayRetryEveryTransaction(BeanContainer container) {
+        List<Class<?>> outer = InterceptorOrder.resolveOrder(container).stream()
+                .takeWhile(interceptor -> interceptor != InsideInterceptor.class)
+                .toList();
+        // No interceptor of the library encloses a builder's transaction, so one with any earlier priority counts.
+        return countOthers(outer) > 1;
+    }
+
+    private static boolean hasOtherInterceptor(List<Class<?>> outer, boolean isTransactional) {
+        int outside = outer.indexOf(OutsideInterceptor.class);
+        return outside < 0 || countOthers(outer.subList(outside, outer.size())) > (isTransactional ? 1 : 0);
+    }
+
+    private static long countOthers(List<Class<?>> interceptors) {
+        return interceptors.stream()
                 .filter(interceptor ->
                         !OURS.contains(interceptor) && !ServerNames.isBesideTransactionInterceptor(interceptor))
                 .distinct() // Weld can report an interceptor twice.
                 .count();
-        boolean isTransactional = method.nearestAnnotations().stream()
-                .anyMatch(annotation -> annotation.annotationType().getName().equals(TRANSACTIONAL));
-        return !outer.contains(OutsideInterceptor.class) || between > (isTransactional ? 1 : 0);
     }
 
     /** Returns the outer interceptors in their order, or empty if they are not all known. */
-    private static Optional<List<Class<?>>> find(BeanMethod method, BeanContainer container) {
-        List<Annotation> annotations = method.nearestAnnotations();
+    private static Optional<List<Class<?>>> find(
+            BeanMethod method, List<Annotation> annotations, BeanContainer container) {
         // CDI does not report the interceptors of @Interceptors and of an ejb-jar.xml.
         if (annotations.stream().anyMatch(Interceptors.class::isInstance)
                 || (BeanMethod.isEjb(method.beanClass()) && EjbDescriptor.mayExist(method.beanClass()))) {

@@ -236,7 +236,13 @@ public class OutsideInterceptor implements Serializable {
 
     /** Returns the remaining interceptors and the method, for a driver to call. */
     private Invocation restOfChain(Operation operation, InvocationContext invocation) {
-        return attempt -> InvocationState.proceed(this::services, invocation, attempt, operation.isAsync());
+        return attempt -> {
+            if (operation.definition().isLock()) {
+                attempt.ifPresent(lock -> lock.detectRetriesBy(() -> OuterInterceptors.mayRetryTransaction(
+                        invocation, runtime.lookup().container())));
+            }
+            return InvocationState.proceed(this::services, invocation, attempt, operation.isAsync());
+        };
     }
 
     private InvocationState.Services services() {

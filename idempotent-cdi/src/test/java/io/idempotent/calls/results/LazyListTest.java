@@ -5,11 +5,18 @@ package io.idempotent.calls.results;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.sql.DataSource;
 
 import jakarta.annotation.PreDestroy;
+import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.persistence.CollectionTable;
+import jakarta.persistence.Column;
+import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -23,14 +30,18 @@ import io.agroal.api.AgroalDataSource;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Idempotent;
 import io.idempotent.Refusal;
+import io.idempotent.spi.TenantResolver;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.Jpa;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.TestDatabase;
+import org.eclipse.persistence.indirection.IndirectContainer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -49,6 +60,11 @@ public class LazyListTest {
         @OneToMany
         @JoinColumn(name = "basket", insertable = false, updatable = false)
         public List<Item> items = new ArrayList<>();
+
+        @ElementCollection
+        @CollectionTable(name = "note", joinColumns = @JoinColumn(name = "basket"))
+        @Column(name = "text")
+        public List<String> notes = new ArrayList<>();
     }
 
     @Entity(name = "Item")
@@ -90,11 +106,20 @@ public class LazyListTest {
         }
 
         @Transactional
+        @Idempotent(name = "remove-basket", key = "#{id}")
+        public Basket remove(long id) {
+            EntityManager manager = factory.createEntityManager();
+            Basket basket = manager.find(Basket.class, id);
+            manager.remove(basket);
+            return basket;
+        }
+
+        @Transactional
         public int countItems() {
             return factory.createEntityManager().find(Basket.class, 1L).items.size();
         }
 
-        private Basket persistItem(String name) {
+        Basket persistItem(String name) {
             EntityManager manager = factory.createEntityManager();
             Basket basket = manager.find(Basket.class, 1L);
             Item item = new Item();
@@ -105,13 +130,48 @@ public class LazyListTest {
         }
     }
 
+    /** The test plays the container, which commits an EJB's transaction after all interceptors. */
+    @Stateless
+    @ApplicationScoped
+    static class BasketEjb {
+        @Inject
+        Baskets baskets;
+
+        @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
+        @Idempotent(name = "add-in-ejb", key = "#{name}")
+        public Basket add(String name) {
+            return baskets.persistItem(name);
+        }
+    }
+
+    @ApplicationScoped
+    static class Tenants implements TenantResolver {
+        private volatile Optional<String> current = Optional.empty();
+
+        void enter(Optional<String> tenant) {
+            current = tenant;
+        }
+
+        @Override
+        public Optional<String> tenant() {
+            return current;
+        }
+    }
+
     @BeforeEach
     void start() {
         AgroalDataSource pool = JtaServer.pool(TestDatabase.H2.newUrl(), 60);
-        application =
-                Application.start(TestDatabase.H2, pool, Map.of("idempotent.datasource", "default"), Baskets.class);
+        application = Application.start(
+                TestDatabase.H2,
+                pool,
+                Map.of("idempotent.datasource", "default"),
+                Baskets.class,
+                BasketEjb.class,
+                Tenants.class);
         application.execute("CREATE TABLE basket (id BIGINT PRIMARY KEY)");
         application.execute("CREATE TABLE item (name VARCHAR(20) PRIMARY KEY, basket BIGINT)");
+        application.execute("CREATE TABLE note (text VARCHAR(20), basket BIGINT)");
+        application.execute("INSERT INTO note VALUES ('fragile', 1)");
         application.execute("INSERT INTO basket VALUES (1)");
         baskets = application.bean(Baskets.class);
         baskets.open();
@@ -140,6 +200,28 @@ public class LazyListTest {
         assertThat(names(baskets.addAndList("milk"))).containsExactlyInAnyOrder("tea", "milk");
         assertThat(names(baskets.addAndList("tea"))).containsExactly("tea");
         assertThat(baskets.countItems()).isEqualTo(2);
+    }
+
+    @Test
+    void removedEntity_hasTheRowsThatTheFlushDeletes_asHasItsReplay() {
+        assertThat(new ArrayList<>(baskets.remove(1).notes)).containsExactly("fragile");
+        assertThat(application.number("SELECT COUNT(*) FROM note")).isZero();
+        assertThat(baskets.remove(1).notes).containsExactly("fragile");
+    }
+
+    /** An interceptor that sets the tenant for a routing datasource has cleared it by the commit. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void resultOfAnEjb_isLoadedBeforeTheCommit_onlyIfItsCallHasATenant(boolean hasTenant) throws Exception {
+        application.bean(Tenants.class).enter(Optional.of("north").filter(any -> hasTenant));
+        UserTransaction transaction = com.arjuna.ats.jta.UserTransaction.userTransaction();
+
+        transaction.begin();
+        Basket basket = application.bean(BasketEjb.class).add("tea");
+        boolean isLoaded = ((IndirectContainer<?>) basket.items).isInstantiated();
+        transaction.commit();
+
+        assertThat(isLoaded).isEqualTo(hasTenant);
     }
 
     @Test

@@ -5,10 +5,9 @@ package io.idempotent.internal.cdi.runtime;
 import java.security.Principal;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-import io.idempotent.internal.cdi.check.BeanMethod;
 import io.idempotent.internal.protocol.attempt.JoinedCalls;
 import io.idempotent.internal.support.settings.Problem;
 
@@ -19,10 +18,11 @@ import io.idempotent.internal.support.settings.Problem;
  * @param interceptorProblems reports an interceptor that is disabled or in the wrong place
  * @param joinedCalls returns the calls in the transaction of the current request's resource method
  * @param requestUser returns the user of the current request, and throws if the thread has no request scope
- * @param mayRetryTransaction returns whether an interceptor may begin a method's transaction again after a rollback
+ * @param mayRetryEveryTransaction returns whether the application has an interceptor for {@code @Transactional} itself,
+ *     which may begin a builder's transaction again after a rollback
  */
 public record EntryPoints(
         Supplier<List<Problem>> interceptorProblems,
         Supplier<Optional<JoinedCalls>> joinedCalls,
         Supplier<Optional<Principal>> requestUser,
-        Predicate<BeanMethod> mayRetryTransaction) {}
+        BooleanSupplier mayRetryEveryTransaction) {}

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -78,7 +78,7 @@ public final class Operations {
     private final DeploymentContext context;
     private final ProductionCheck production;
     private final Supplier<Bytes> trace;
-    private final Predicate<BeanMethod> mayRetryTransaction;
+    private final BooleanSupplier mayRetryEveryTransaction;
     private final boolean readsNoFences;
     private final boolean knowsAllClasses;
     private final MovedOperations moves;
@@ -98,7 +98,7 @@ public final class Operations {
             DeployedApplication application,
             Supplier<Bytes> trace,
             EntryPoints entryPoints) {
-        this.mayRetryTransaction = entryPoints.mayRetryTransaction();
+        this.mayRetryEveryTransaction = entryPoints.mayRetryEveryTransaction();
         CdiLookup server = application.server();
         this.trace = trace;
         this.settings = settings;
@@ -250,14 +250,13 @@ public final class Operations {
 
     private Operation createMethodOperation(BeanMethod method, Definition definition) {
         routes.add(method, definition, context.findings());
-        TransactionRules rules = method.transactionRules(settings.rollback());
         Operation operation = createOperation(
                 definition,
                 createOutcomeFormat(method, definition),
                 method.transaction(),
                 MethodCheck.keys(method, definition),
                 method.isAsync(),
-                definition.isLock() && mayRetryTransaction.test(method) ? rules.withRetries() : rules,
+                method.transactionRules(settings.rollback()),
                 getOrCreateWarnings(method, definition.name()));
         // An @Idempotent on a resource class does not apply to its helper methods. Such a method may have the same
         // operation name as a resource method, so it is not registered under that name.
@@ -321,7 +320,7 @@ public final class Operations {
                         transaction,
                         KeyTemplate.none(),
                         false,
-                        rules,
+                        definition.isLock() && mayRetryEveryTransaction.getAsBoolean() ? rules.withRetries() : rules,
                         new Warnings(definition.name(), List.of())),
                 result,
                 Optional.empty()));

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
@@ -58,6 +59,8 @@ public final class Attempt {
 
     private final AtomicReference<@Nullable CommitCheck> commitCheck = new AtomicReference<>();
     private final AtomicReference<@Nullable LockRelease> lockRelease = new AtomicReference<>();
+
+    private volatile BooleanSupplier mayBeRetried = () -> false;
 
     /** The current state, which is replaced only while this object's lock is held. */
     private volatile AttemptState state = AttemptState.RESERVED;
@@ -116,6 +119,15 @@ public final class Attempt {
 
     Optional<CommitCheck> commitCheck() {
         return Optional.ofNullable(commitCheck.get());
+    }
+
+    /** Sets the test that tells, after a rollback, whether an interceptor of this call may run its method again. */
+    public void detectRetriesBy(BooleanSupplier test) {
+        mayBeRetried = test;
+    }
+
+    boolean mayBeRetried() {
+        return mayBeRetried.getAsBoolean();
     }
 
     void releaseLockBy(LockRelease release) {
@@ -347,8 +359,17 @@ public final class Attempt {
      * Returns whether the lease should still be renewed: the attempt holds its key, and is within {@code maximumHold}.
      */
     boolean isRenewable() {
+        return isOwner() && isWithinMaximumHold();
+    }
+
+    /** Returns whether the attempt may never end. One that has released its lock needs no lease, and is still busy. */
+    boolean isAbandoned() {
+        return !(isOwner() || hasReleasedLock()) || !isWithinMaximumHold();
+    }
+
+    private boolean isWithinMaximumHold() {
         Duration age = Duration.ofNanos(ticker.getAsLong() - startedAt);
-        return isOwner() && age.compareTo(call.definition().maximumHold()) < 0;
+        return age.compareTo(call.definition().maximumHold()) < 0;
     }
 
     Renewal renewal(long askedAt) {

@@ -62,7 +62,16 @@ final class DeferredResult {
      * has expired must be rejected now, because an EJB container hides an exception that is thrown during its commit.
      */
     private static boolean mayWriteLater(Attempt attempt) {
-        return hasOwnTransaction(attempt) && attempt.isOwner() && FlushedResult.mayWriteDuringCommit(attempt);
+        return hasOwnTransaction(attempt)
+                && attempt.isOwner()
+                && !mayLoseTenant(attempt)
+                && FlushedResult.mayWriteDuringCommit(attempt);
+    }
+
+    /** An EJB commits after all interceptors, so the tenant by which a datasource routes may be gone by then. */
+    private static boolean mayLoseTenant(Attempt attempt) {
+        return attempt.call().origin().tenant().isPresent()
+                && attempt.call().operation().rules().start() != Start.BETWEEN_INTERCEPTORS;
     }
 
     /** The scope of an EJB's transaction is only known if the rollback rules have needed it. */

@@ -4,7 +4,6 @@ package io.idempotent.internal.protocol.attempt;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
@@ -24,7 +23,7 @@ final class LockRelease {
     private final Action action;
     private final Supplier<Transition> step;
     private final AtomicBoolean hasBegun = new AtomicBoolean();
-    private final CompletableFuture<Transition> reply = new CompletableFuture<>();
+    private final CompletableFuture<Optional<Transition>> reply = new CompletableFuture<>();
 
     LockRelease(Action action, Supplier<Transition> step) {
         this.action = action;
@@ -50,7 +49,7 @@ final class LockRelease {
         if (isClaimed) {
             return Optional.of(Action.DISCARD_CLAIM);
         }
-        boolean staysLocked = operation.reconciles() || operation.rules().mayBeRetried();
+        boolean staysLocked = operation.reconciles() || operation.rules().mayBeRetried() || attempt.mayBeRetried();
         return staysLocked ? Optional.empty() : Optional.of(Action.RELEASE);
     }
 
@@ -61,25 +60,24 @@ final class LockRelease {
 
     /** Sends the release to the store, unless another thread has begun to do so. */
     void run() {
-        if (hasBegun.compareAndSet(false, true)) {
-            try {
-                reply.complete(OutcomeRecorder.runUninterrupted(step));
-            } catch (RuntimeException | Error failure) {
-                reply.completeExceptionally(failure);
-            }
+        if (!hasBegun.compareAndSet(false, true)) {
+            return;
+        }
+        try {
+            reply.complete(Optional.of(OutcomeRecorder.runUninterrupted(step)));
+        } catch (RuntimeException failure) {
+            // An application's store may not work in a transaction's callback. The call sends the release again.
+        } finally {
+            reply.complete(Optional.empty());
         }
     }
 
-    /** Returns the store's reply. The calling thread sends the release itself if no background thread has got to it. */
-    Transition awaitReply() {
+    /**
+     * Returns the store's reply, or empty if the store has thrown. The calling thread sends the release itself if no
+     * background thread has got to it.
+     */
+    Optional<Transition> awaitReply() {
         run();
-        try {
-            return reply.join();
-        } catch (CompletionException failed) {
-            if (failed.getCause() instanceof Error fatal) {
-                throw fatal;
-            }
-            throw failed.getCause() instanceof RuntimeException own ? own : failed;
-        }
+        return reply.join();
     }
 }

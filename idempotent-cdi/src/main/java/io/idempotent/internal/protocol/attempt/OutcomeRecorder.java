@@ -248,7 +248,7 @@ public final class OutcomeRecorder {
                     renewals.remove(attempt);
                     Transition sent = attempt.lockRelease()
                             .filter(release -> release.covers(action))
-                            .map(LockRelease::awaitReply)
+                            .flatMap(LockRelease::awaitReply)
                             .orElseGet(() -> runUninterrupted(() -> send(attempt, action)));
                     unreleased.replied(
                             attempt,

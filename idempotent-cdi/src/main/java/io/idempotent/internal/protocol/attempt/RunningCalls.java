@@ -53,8 +53,7 @@ public final class RunningCalls {
 
     /** Removes the attempts that have lost their key or exceeded {@code maximumHold}, since they may never end. */
     public void dropAbandoned() {
-        List<Attempt> abandoned =
-                attempts.stream().filter(attempt -> !attempt.isRenewable()).toList();
+        List<Attempt> abandoned = attempts.stream().filter(Attempt::isAbandoned).toList();
         abandoned.forEach(attempts::remove);
         abandoned.forEach(onEnd);
     }

@@ -21,8 +21,8 @@ import io.idempotent.internal.support.settings.Settings.Rollback;
  * @param rollback the settings that decide whether an exception in neither list rolls back. They do not apply to a
  *     transaction that belongs to the caller
  * @param applicationExceptions the exceptions that the module of an EJB declares
- * @param mayBeRetried whether an interceptor may run a lock's method in another transaction after a rollback, within the
- *     same attempt
+ * @param mayBeRetried whether an interceptor may run the work of a builder's lock in another transaction after a
+ *     rollback, within the same attempt
  */
 public record TransactionRules(
         Start start,
@@ -69,7 +69,7 @@ public record TransactionRules(
         this(start, rollbackOn, dontRollbackOn, rollback, applicationExceptions, false);
     }
 
-    /** Returns a copy for a method whose transaction an interceptor may begin again. */
+    /** Returns a copy for an operation whose transaction an interceptor may begin again. */
     public TransactionRules withRetries() {
         return new TransactionRules(start, rollbackOn, dontRollbackOn, rollback, applicationExceptions, true);
     }

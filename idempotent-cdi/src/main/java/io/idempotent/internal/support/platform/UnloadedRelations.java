@@ -3,6 +3,7 @@
 package io.idempotent.internal.support.platform;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -44,6 +45,8 @@ public final class UnloadedRelations {
 
     private final List<Object> relations = new ArrayList<>();
 
+    private final Set<Object> units = newIdentitySet();
+
     /** The units of work that already use the transaction's connection. Their commit forgets that. */
     private final Set<Object> connectedUnits = newIdentitySet();
 
@@ -80,7 +83,7 @@ public final class UnloadedRelations {
         return findAmong(parts);
     }
 
-    /** Looks at the given objects of a result, such as its entities and their collections. */
+    /** Looks at the given objects of a result, such as its entities and their collections. Returns empty if one is removed. */
     public static Optional<UnloadedRelations> findAmong(Collection<?> parts) {
         UnloadedRelations found = new UnloadedRelations();
         try {
@@ -88,6 +91,10 @@ public final class UnloadedRelations {
                 for (Field holder : HOLDER_FIELDS.get(part.getClass())) {
                     found.addIfUnloaded(holder.get(part));
                 }
+            }
+            if (found.hasRemovedEntity(parts)) {
+                // The flush would delete the rows of that entity's relations before they are loaded.
+                return Optional.empty();
             }
         } catch (ReflectiveOperationException | RuntimeException | LinkageError otherVersion) {
             ECLIPSELINK.warnOfMissing("usable " + VALUE_HOLDER);
@@ -102,9 +109,22 @@ public final class UnloadedRelations {
             return;
         }
         relations.add(holder);
+        units.add(unit);
         if (isTrue(unit, "wasTransactionBegunPrematurely")) {
             connectedUnits.add(unit);
         }
+    }
+
+    private boolean hasRemovedEntity(Collection<?> parts) throws ReflectiveOperationException {
+        for (Object unit : units) {
+            Method isRemoved = unit.getClass().getMethod("isObjectDeleted", Object.class);
+            for (Object part : parts) {
+                if ((Boolean) isRemoved.invoke(unit, part)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private static boolean isTrue(Object target, String getter) throws ReflectiveOperationException {

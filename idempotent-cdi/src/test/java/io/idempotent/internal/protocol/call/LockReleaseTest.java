@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.OperationInProgressException;
@@ -16,6 +17,9 @@ import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.protocol.store.CustomStore;
+import io.idempotent.spi.Completion;
+import io.idempotent.spi.Hold;
+import io.idempotent.spi.Transition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,6 +84,49 @@ class LockReleaseTest {
 
         assertThat(waitsOfNextCaller).containsExactly(Duration.ZERO);
         assertThat(application.store.releases).hasSize(1);
+    }
+
+    /** The shutdown waits for the running calls. */
+    @Test
+    void callThatHasReleasedItsLock_countsAsRunningUntilMaximumHold() throws Exception {
+        List<Boolean> isIdle = new ArrayList<>();
+
+        application.transactional(application.call(1), () -> {
+            application.transactions.staged().onEnd(end -> {
+                for (Duration work : List.of(StagedApplication.LEASE.multipliedBy(2), StagedApplication.MAXIMUM_HOLD)) {
+                    application.ticker.advance(work);
+                    application.renewals.renewWhatIsDue();
+                    isIdle.add(application.drivers.running().isEmpty());
+                }
+            });
+            return "first";
+        });
+
+        assertThat(isIdle).containsExactly(false, true);
+    }
+
+    @Test
+    void storeThatThrowsInTheCallback_isAskedAgainByTheCall() throws Exception {
+        AtomicBoolean isInCallback = new AtomicBoolean();
+        StagedApplication other = new StagedApplication(transactions -> new StagedStore(() -> 0, transactions) {
+                    @Override
+                    public Transition complete(Hold hold, Completion completion) {
+                        if (isInCallback.get()) {
+                            throw new IllegalStateException("No transaction can begin here");
+                        }
+                        return super.complete(hold, completion);
+                    }
+                })
+                .whenSucceeded(WhenSucceeded.RUN_AGAIN);
+        other.committing = transaction -> {
+            isInCallback.set(true);
+            transaction.commit();
+            isInCallback.set(false);
+        };
+
+        assertThat(other.transactional(other.call(1), () -> "first")).isEqualTo("first");
+
+        assertThat(other.transactional(other.call(1), () -> "next")).isEqualTo("next");
     }
 
     @Test

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.support.platform;
+
+import java.lang.annotation.Annotation;
+import java.util.Collection;
+import java.util.stream.Stream;
+
+import jakarta.interceptor.InvocationContext;
+
+/**
+ * Reads the interceptor bindings that the container applies to a call. Unlike reflection, the container also reports
+ * those that an extension has added. Jakarta EE 10 has no standard method for this.
+ *
+ * <p>Products: Weld 5.1, ArC 3.33. Test: {@code RetriedLockTest}.
+ */
+public final class InvocationBindings {
+    private InvocationBindings() {}
+
+    /** Returns no bindings if the container reports none. */
+    public static Stream<Annotation> of(InvocationContext invocation) {
+        return Stream.of("org.jboss.weld.interceptor.bindings", "io.quarkus.arc.interceptorBindings")
+                .map(invocation.getContextData()::get)
+                .flatMap(value -> value instanceof Collection<?> bindings ? bindings.stream() : Stream.empty())
+                .filter(Annotation.class::isInstance)
+                .map(Annotation.class::cast);
+    }
+}
