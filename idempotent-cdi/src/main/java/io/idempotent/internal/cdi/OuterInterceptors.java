@@ -3,11 +3,14 @@
 package io.idempotent.internal.cdi;
 
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import jakarta.enterprise.inject.spi.BeanContainer;
@@ -36,15 +39,20 @@ final class OuterInterceptors {
     }
 
     /**
-     * Returns whether an interceptor other than that of {@code @Transactional} may run between {@link OutsideInterceptor}
-     * and {@link InsideInterceptor}, as {@code @Retry} does at the priority 180. It could run the method again after a
-     * rollback.
+     * Returns a test of whether an interceptor other than that of {@code @Transactional} may run between
+     * {@link OutsideInterceptor} and {@link InsideInterceptor}, as {@code @Retry} does at the priority 180. It could run
+     * the method again after a rollback. The invocation is read now, because a server may clear it before that rollback.
      */
-    static boolean mayRetryTransaction(InvocationContext invocation, BeanContainer container) {
-        BeanMethod method =
-                new BeanMethod(invocation.getMethod(), invocation.getTarget().getClass());
+    static BooleanSupplier createRetryTest(InvocationContext invocation, Supplier<BeanContainer> container) {
+        Method method = invocation.getMethod();
+        Class<?> beanClass = invocation.getTarget().getClass();
+        List<Annotation> bindings = InvocationBindings.of(invocation).toList();
+        return () -> mayRetryTransaction(new BeanMethod(method, beanClass), bindings, container.get());
+    }
+
+    private static boolean mayRetryTransaction(BeanMethod method, List<Annotation> bindings, BeanContainer container) {
         Map<Class<?>, Annotation> annotations = new LinkedHashMap<>();
-        Stream.concat(method.nearestAnnotations().stream(), InvocationBindings.of(invocation))
+        Stream.concat(method.nearestAnnotations().stream(), bindings.stream())
                 .forEach(annotation -> annotations.putIfAbsent(annotation.annotationType(), annotation));
         boolean isTransactional = InterceptorOrder.findTransactional(container)
                 .filter(transactional -> annotations.containsKey(transactional.annotationType()))
@@ -54,7 +62,7 @@ final class OuterInterceptors {
         return hasOtherInterceptor(outer, isTransactional);
     }
 
-    /** Returns the same for the transactions that the library begins for a builder's operation. */
+    /** Returns whether another interceptor encloses the transactions that the library begins for a builder. */
     static boolean mayRetryEveryTransaction(BeanContainer container) {
         List<Class<?>> outer = InterceptorOrder.resolveOrder(container).stream()
                 .takeWhile(interceptor -> interceptor != InsideInterceptor.class)

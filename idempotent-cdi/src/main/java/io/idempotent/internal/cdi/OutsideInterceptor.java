@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 import jakarta.annotation.Priority;
+import jakarta.enterprise.inject.spi.BeanContainer;
 import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.AroundTimeout;
@@ -237,12 +238,15 @@ public class OutsideInterceptor implements Serializable {
     /** Returns the remaining interceptors and the method, for a driver to call. */
     private Invocation restOfChain(Operation operation, InvocationContext invocation) {
         return attempt -> {
-            if (operation.definition().isLock()) {
-                attempt.ifPresent(lock -> lock.detectRetriesBy(() -> OuterInterceptors.mayRetryTransaction(
-                        invocation, runtime.lookup().container())));
+            if (operation.definition().isLock() && attempt.isPresent()) {
+                attempt.get().detectRetriesBy(OuterInterceptors.createRetryTest(invocation, this::container));
             }
             return InvocationState.proceed(this::services, invocation, attempt, operation.isAsync());
         };
+    }
+
+    private BeanContainer container() {
+        return runtime.lookup().container();
     }
 
     private InvocationState.Services services() {

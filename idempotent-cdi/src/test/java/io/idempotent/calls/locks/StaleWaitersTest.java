@@ -188,11 +188,32 @@ class StaleWaitersTest {
         assertThat(stock.readTotal(article)).isOne();
     }
 
+    /** The kinds of lock that do not wait. */
+    enum Rejecting {
+        TRANSACTIONAL,
+        IN_A_BATCH,
+        WITHOUT_TRANSACTION;
+
+        int lock(Stock node, String article, Callable<Integer> work) throws Exception {
+            return switch (this) {
+                case TRANSACTIONAL -> node.reject(article, work);
+                case IN_A_BATCH -> node.rejectOrRunBatch(article, work);
+                case WITHOUT_TRANSACTION -> node.rejectWithoutTransaction(article, work);
+            };
+        }
+    }
+
     /** Only a holder without a transaction leaves its write behind, which the caller's snapshot misses. */
     @ParameterizedTest
-    @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+    @CsvSource({
+        "TRANSACTIONAL, false",
+        "TRANSACTIONAL, true",
+        "IN_A_BATCH, false",
+        "WITHOUT_TRANSACTION, false",
+        "WITHOUT_TRANSACTION, true"
+    })
     void lockWhoseSnapshotShowsAnExpiredLease_runsAfterThatHoldersFailure_onlyIfItHasRolledBack(
-            boolean rollsBack, boolean routesByThread) throws Exception {
+            Rejecting kind, boolean routesByThread) throws Exception {
         if (routesByThread) {
             showSecondDatabase();
         }
@@ -200,19 +221,17 @@ class StaleWaitersTest {
             otherNode.addOne(article);
             throw new IllegalStateException("The call fails as planned");
         });
-        Caller<Integer> holder = held.holds(
-                () -> rollsBack ? otherNode.reject(article, fail) : otherNode.rejectWithoutTransaction(article, fail));
+        Caller<Integer> holder = held.holds(() -> kind.lock(otherNode, article, fail));
         cluster.updateRecords(article, "lease_until = 1");
 
-        Callable<Integer> addOne = () -> stock.addOne(article);
         Callable<Integer> caller = () -> stock.inTransaction(() -> {
             stock.readTotal(article);
             held.release();
             assertThatThrownBy(holder::get).isInstanceOf(IllegalStateException.class);
-            return rollsBack ? stock.reject(article, addOne) : stock.rejectWithoutTransaction(article, addOne);
+            return kind.lock(stock, article, () -> stock.addOne(article));
         });
 
-        if (rollsBack) {
+        if (kind != Rejecting.WITHOUT_TRANSACTION) {
             assertThat(caller.call()).isOne();
         } else {
             assertThatThrownBy(caller::call).isInstanceOf(OperationInProgressException.class);

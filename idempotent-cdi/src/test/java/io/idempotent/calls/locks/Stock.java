@@ -6,8 +6,10 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -17,9 +19,12 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 
 import io.idempotent.AfterCommitTasks;
+import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyContext;
 import io.idempotent.Idempotent;
+import io.idempotent.IdempotentOperation;
 import io.idempotent.Recovery;
+import io.idempotent.TransactionBoundary;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
 
@@ -42,6 +47,9 @@ public class Stock {
 
     @Inject
     AfterCommitTasks afterCommit;
+
+    @Inject
+    Idempotency idempotency;
 
     @Transactional(rollbackOn = Exception.class)
     @Idempotent(
@@ -126,6 +134,23 @@ public class Stock {
             recovery = Recovery.RETRY)
     public int rejectWithoutTransaction(String article, Callable<Integer> work) throws Exception {
         return work.call();
+    }
+
+    /** A call without a transaction reserves the key, and one in its caller's transaction runs as a batch. */
+    public int rejectOrRunBatch(String article, Callable<Integer> work) throws Exception {
+        IdempotentOperation<Void> lock = idempotency
+                .operation("batch-reject")
+                .whenSucceeded(WhenSucceeded.RUN_AGAIN)
+                .transaction(TransactionBoundary.REQUIRED)
+                .recovery(Recovery.RETRY)
+                .build();
+        AtomicInteger total = new AtomicInteger();
+        if (registry.getTransactionKey() == null) {
+            lock.key(article).run(() -> total.set(work.call()));
+        } else {
+            lock.runBatch(List.of(article), item -> lock.key(item), item -> total.set(work.call()));
+        }
+        return total.get();
     }
 
     /** This is no lock: a duplicate waits for the first call's result. */

@@ -107,11 +107,11 @@ public class LazyListTest {
 
         @Transactional
         @Idempotent(name = "remove-basket", key = "#{id}")
-        public Basket remove(long id) {
+        public List<String> remove(long id) {
             EntityManager manager = factory.createEntityManager();
             Basket basket = manager.find(Basket.class, id);
             manager.remove(basket);
-            return basket;
+            return basket.notes;
         }
 
         @Transactional
@@ -203,10 +203,10 @@ public class LazyListTest {
     }
 
     @Test
-    void removedEntity_hasTheRowsThatTheFlushDeletes_asHasItsReplay() {
-        assertThat(new ArrayList<>(baskets.remove(1).notes)).containsExactly("fragile");
+    void listOfARemovedEntity_hasTheRowsThatTheFlushDeletes_asHasItsReplay() {
+        assertThat(new ArrayList<>(baskets.remove(1))).containsExactly("fragile");
         assertThat(application.number("SELECT COUNT(*) FROM note")).isZero();
-        assertThat(baskets.remove(1).notes).containsExactly("fragile");
+        assertThat(baskets.remove(1)).containsExactly("fragile");
     }
 
     /** An interceptor that sets the tenant for a routing datasource has cleared it by the commit. */

@@ -62,7 +62,7 @@ final class LockClaims {
      */
     static Acquisition applyOwnRule(Call call, Owner owner, Acquisition reply) {
         OldRow row = StaleSnapshotException.findChangedRow(reply).orElse(null);
-        if (row == null || ruleOf(call) == SnapshotRule.REJECT_EVEN_AFTER_FAILURE) {
+        if (row == null || ruleOf(call) == SnapshotRule.STRICTEST) {
             return reply;
         }
         return RecordWatch.of(call.operation().store())

@@ -48,7 +48,8 @@ final class Shortages {
     }
 
     /** Notes that a caller has gone on waiting for a late read, and has given up after the given time. */
-    void noteWaitInVain(Object source, Duration time) {
+    void noteWaitInVain(Object source, long readStartedAt, Duration time) {
+        noteLateRead(source, readStartedAt);
         bySource.computeIfPresent(
                 source, (any, last) -> new Shortage(last.readStartedAt(), last.lateAt(), last.isRepeated(), time));
     }

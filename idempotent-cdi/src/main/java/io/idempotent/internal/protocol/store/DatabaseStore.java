@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 import io.idempotent.StoreUnavailableException;
+import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;
@@ -86,10 +87,15 @@ public interface DatabaseStore extends IdempotencyStore {
      * Claims the key of each reservation as {@link #claim} does, in the order of the list.
      *
      * @param reservations the reservations, each for a different key
+     * @param rule applies only to the keys of a lock
      * @return the replies in the same order. The list ends with the first reply that is neither {@code Acquired} nor
      *     {@code Succeeded}. Later keys may have been claimed nevertheless, so the transaction must then roll back
      */
-    List<Acquisition> claimAll(List<Reservation> reservations, Completion presumed);
+    List<Acquisition> claimAll(List<Reservation> reservations, Completion presumed, SnapshotRule rule);
+
+    default List<Acquisition> claimAll(List<Reservation> reservations, Completion presumed) {
+        return claimAll(reservations, presumed, SnapshotRule.STRICTEST);
+    }
 
     /**
      * Returns a {@link Completer}, which writes the outcomes of all items of a batch at once, and starts to watch the

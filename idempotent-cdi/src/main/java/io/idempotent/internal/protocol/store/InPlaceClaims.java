@@ -27,7 +27,10 @@ public interface InPlaceClaims {
         /** The claim replies with a {@link StaleSnapshotException}. */
         REJECT,
         /** The same also applies if that holder has failed, because a method without a transaction cannot roll back. */
-        REJECT_EVEN_AFTER_FAILURE
+        REJECT_EVEN_AFTER_FAILURE;
+
+        /** The rule of a claim that does not know its operation. */
+        public static final SnapshotRule STRICTEST = REJECT_EVEN_AFTER_FAILURE;
     }
 
     /**

@@ -25,6 +25,7 @@ import io.idempotent.spi.Reservation;
  *     another run of the job
  * @param released an attempt that is known to have released the key, although the transaction's snapshot may still show
  *     it as running
+ * @param rule what the claim of a lock does if the transaction's snapshot misses the end of the previous holder
  * @param onRowFound runs if the key turns out to have a row
  * @param isInXaBranch whether the connection that inserts the row was found to be in an XA branch; see {@link XaClaims}
  */
@@ -33,21 +34,14 @@ public record Claim(
         Completion presumed,
         boolean readsFirst,
         boolean recurs,
-        Optional<Release> released,
+        Optional<Owner> released,
+        SnapshotRule rule,
         Runnable onRowFound,
         boolean isInXaBranch) {
 
-    /**
-     * The release of a key, which another connection has seen.
-     *
-     * @param owner the attempt that has released the key
-     * @param rule what the claim does if that attempt has committed, and the transaction's snapshot misses that commit
-     */
-    public record Release(Owner owner, SnapshotRule rule) {}
-
     /** Creates a claim for a key that does not belong to a periodic job. */
     public Claim(Reservation reservation, Completion presumed, boolean readsFirst, Runnable onRowFound) {
-        this(reservation, presumed, readsFirst, false, Optional.empty(), onRowFound, false);
+        this(reservation, presumed, readsFirst, false, Optional.empty(), SnapshotRule.STRICTEST, onRowFound, false);
     }
 
     /** Returns whether the key is a lock's, whose calls store no outcome. */
@@ -55,17 +49,21 @@ public record Claim(
         return presumed.outcome().isEmpty();
     }
 
-    /** Returns the release of the attempt that the given row names, if that attempt is known to have released the key. */
-    public Optional<Release> findRelease(Row row) {
-        return released.filter(release -> release.owner().equals(row.owner()));
+    /** Returns whether the attempt that the given row names is known to have released the key. */
+    public boolean knowsReleaseOf(Row row) {
+        return released.filter(row.owner()::equals).isPresent();
+    }
+
+    Claim withRule(SnapshotRule other) {
+        return new Claim(reservation, presumed, readsFirst, recurs, released, other, onRowFound, isInXaBranch);
     }
 
     Claim inXaBranch() {
-        return new Claim(reservation, presumed, readsFirst, recurs, released, onRowFound, true);
+        return new Claim(reservation, presumed, readsFirst, recurs, released, rule, onRowFound, true);
     }
 
     Claim presuming(Completion other) {
-        return new Claim(reservation, other, readsFirst, recurs, released, onRowFound, isInXaBranch);
+        return new Claim(reservation, other, readsFirst, recurs, released, rule, onRowFound, isInXaBranch);
     }
 
     /**

@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 import io.idempotent.internal.protocol.store.ChildKeyUse;
 import io.idempotent.internal.protocol.store.DatabaseStore;
 import io.idempotent.internal.protocol.store.InPlaceClaims;
+import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
 import io.idempotent.internal.protocol.store.KeyHint;
 import io.idempotent.internal.protocol.store.LruMaps;
 import io.idempotent.internal.protocol.store.RecordWatch;
@@ -204,16 +205,17 @@ public final class SqlStore implements DatabaseStore {
                 readsFirst,
                 hint == KeyHint.RECURRING,
                 Optional.empty(),
+                SnapshotRule.STRICTEST,
                 () -> recentKeys.rowFound(digest),
                 false);
     }
 
     @Override
-    public List<Acquisition> claimAll(List<Reservation> reservations, Completion presumed) {
+    public List<Acquisition> claimAll(List<Reservation> reservations, Completion presumed, SnapshotRule rule) {
         try {
             List<Claim> claims = new ArrayList<>();
             for (Reservation reservation : reservations) {
-                claims.add(newClaim(reservation, presumed, KeyHint.UNKNOWN));
+                claims.add(newClaim(reservation, presumed, KeyHint.UNKNOWN).withRule(rule));
             }
             List<Acquisition> replies = database.inCallersTransaction(session -> {
                 List<Claim> checked = XaClaims.checked(database, session, claims);

@@ -101,7 +101,7 @@ public final class EclipseLinkFlush implements AutoCloseable {
     }
 
     /** Compares names, because a server may hide EclipseLink's classes from the library. */
-    private static boolean isInstance(Object object, String className) {
+    static boolean isInstance(Object object, String className) {
         return Stream.<Class<?>>iterate(object.getClass(), Objects::nonNull, Class::getSuperclass)
                 .anyMatch(type -> type.getName().equals(className));
     }

@@ -3,7 +3,6 @@
 package io.idempotent.internal.support.platform;
 
 import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -33,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UnloadedRelations {
     private static final String VALUE_HOLDER = "org.eclipse.persistence.indirection.ValueHolderInterface";
+    private static final String HOLDER_IN_UNIT = "org.eclipse.persistence.internal.indirection.UnitOfWorkValueHolder";
     private static final Product ECLIPSELINK = new Product(
             "EclipseLink",
             "a lazy relation of a returned entity can lack the method's changes, unless the method calls flush()");
@@ -45,10 +45,11 @@ public final class UnloadedRelations {
 
     private final List<Object> relations = new ArrayList<>();
 
-    private final Set<Object> units = newIdentitySet();
-
     /** The units of work that already use the transaction's connection. Their commit forgets that. */
     private final Set<Object> connectedUnits = newIdentitySet();
+
+    /** The flush deletes the rows of a removed entity's relations, so the result must be loaded before it. */
+    private boolean isOfRemovedEntity;
 
     private UnloadedRelations() {}
 
@@ -83,7 +84,7 @@ public final class UnloadedRelations {
         return findAmong(parts);
     }
 
-    /** Looks at the given objects of a result, such as its entities and their collections. Returns empty if one is removed. */
+    /** Looks at the given objects of a result, such as its entities and their collections. */
     public static Optional<UnloadedRelations> findAmong(Collection<?> parts) {
         UnloadedRelations found = new UnloadedRelations();
         try {
@@ -92,15 +93,11 @@ public final class UnloadedRelations {
                     found.addIfUnloaded(holder.get(part));
                 }
             }
-            if (found.hasRemovedEntity(parts)) {
-                // The flush would delete the rows of that entity's relations before they are loaded.
-                return Optional.empty();
-            }
         } catch (ReflectiveOperationException | RuntimeException | LinkageError otherVersion) {
             ECLIPSELINK.warnOfMissing("usable " + VALUE_HOLDER);
             return Optional.empty();
         }
-        return found.relations.isEmpty() ? Optional.empty() : Optional.of(found);
+        return found.relations.isEmpty() || found.isOfRemovedEntity ? Optional.empty() : Optional.of(found);
     }
 
     private void addIfUnloaded(@Nullable Object holder) throws ReflectiveOperationException {
@@ -109,22 +106,19 @@ public final class UnloadedRelations {
             return;
         }
         relations.add(holder);
-        units.add(unit);
+        isOfRemovedEntity |= belongsToRemovedEntity(holder, unit);
         if (isTrue(unit, "wasTransactionBegunPrematurely")) {
             connectedUnits.add(unit);
         }
     }
 
-    private boolean hasRemovedEntity(Collection<?> parts) throws ReflectiveOperationException {
-        for (Object unit : units) {
-            Method isRemoved = unit.getClass().getMethod("isObjectDeleted", Object.class);
-            for (Object part : parts) {
-                if ((Boolean) isRemoved.invoke(unit, part)) {
-                    return true;
-                }
-            }
+    private static boolean belongsToRemovedEntity(Object holder, Object unit) throws ReflectiveOperationException {
+        if (!EclipseLinkFlush.isInstance(holder, HOLDER_IN_UNIT)) {
+            return false;
         }
-        return false;
+        Object entity = Product.read(holder, "relationshipSourceObject");
+        return (Boolean)
+                unit.getClass().getMethod("isObjectDeleted", Object.class).invoke(unit, entity);
     }
 
     private static boolean isTrue(Object target, String getter) throws ReflectiveOperationException {

@@ -121,6 +121,22 @@ class LockClaimsTest extends WaitingFixture {
         assertThat(measureStalls(3)).containsExactly(firstStall, 500L, 50L);
     }
 
+    /** Each read gets its connection after 1.5 s, so the call's second read would end only after three seconds. */
+    @Test
+    void slowPool_stallsACallForTwoSecondsInAll() {
+        node.waiting(Duration.ofSeconds(10));
+        claims.expectsRow = false;
+        node.backgroundExecutor = read -> stage.schedule(node, () -> {
+            stage.work(Duration.ofMillis(1500));
+            read.run();
+            return RAN;
+        });
+
+        Stage.Actor call = start(Way.JOINED);
+
+        assertThat(List.of(call.outcome(), call.duration())).containsExactly(RAN, Duration.ofSeconds(2));
+    }
+
     @Test
     void lastingShortage_doesNotKeepCallsFromAPoolThatHasRecovered() {
         node.backgroundExecutor = stuckReads::add;
@@ -133,10 +149,28 @@ class LockClaimsTest extends WaitingFixture {
     }
 
     @Test
+    void lateRead_isAwaitedLongerByOnlyOneCall() {
+        node.waiting(Duration.ofSeconds(10));
+        claims.expectsRow = false;
+        node.backgroundExecutor = stuckReads::add;
+
+        Stage.Actor first = start(Way.JOINED);
+        Stage.Actor second = startWithAnotherKey();
+
+        assertThat(List.of(first.outcome(), second.outcome())).containsOnly(RAN);
+        assertThat(List.of(first.duration(), second.duration()))
+                .containsExactlyInAnyOrder(Duration.ofSeconds(2), Duration.ofMillis(500));
+    }
+
+    private Stage.Actor startWithAnotherKey() {
+        return stage.start(node, () -> node.inOwnTransaction(() -> node.plain(node.call(2), () -> RAN)));
+    }
+
+    @Test
     void lateRead_countsOnce_althoughSeveralCallsGiveUpOnIt() {
         node.backgroundExecutor = stuckReads::add;
         Stage.Actor first = start(Way.JOINED);
-        Stage.Actor second = stage.start(node, () -> node.inOwnTransaction(() -> node.plain(node.call(2), () -> RAN)));
+        Stage.Actor second = startWithAnotherKey();
         assertThat(List.of(first.outcome(), second.outcome())).containsOnly(RAN);
         stuckReads.remove().run();
 

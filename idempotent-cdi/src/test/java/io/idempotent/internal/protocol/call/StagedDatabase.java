@@ -150,7 +150,7 @@ public final class StagedDatabase extends StagedStore implements DatabaseStore, 
     // The following methods serve batches, whose tests use real databases.
 
     @Override
-    public List<Acquisition> claimAll(List<Reservation> batch, Completion presumed) {
+    public List<Acquisition> claimAll(List<Reservation> batch, Completion presumed, InPlaceClaims.SnapshotRule rule) {
         throw new UnsupportedOperationException();
     }
 

@@ -60,7 +60,7 @@ class InnoDbClaim extends StandardClaim {
     @Override
     boolean delete(Row row) throws SQLException {
         if (row.state() == State.IN_PROGRESS) {
-            if (claim.isLock() && chooseRule(row) != SnapshotRule.IGNORE) {
+            if (claim.isLock() && claim.rule() != SnapshotRule.IGNORE) {
                 // The row's attempt may have committed since the snapshot, which claimInPlace finds out.
                 return false;
             }
@@ -96,11 +96,6 @@ class InnoDbClaim extends StandardClaim {
         if (discard == Discard.TIMED_OUT && row.state() != State.IN_PROGRESS) {
             return takeover.run(old, SnapshotRule.IGNORE);
         }
-        return discard == Discard.CHANGED && claim.isLock() ? takeover.run(old, chooseRule(row)) : Optional.empty();
-    }
-
-    /** Without a known rule, the strictest one applies, and {@code LockClaims} claims again if its own is milder. */
-    private SnapshotRule chooseRule(Row row) {
-        return claim.findRelease(row).map(Claim.Release::rule).orElse(SnapshotRule.REJECT_EVEN_AFTER_FAILURE);
+        return discard == Discard.CHANGED && claim.isLock() ? takeover.run(old, claim.rule()) : Optional.empty();
     }
 }

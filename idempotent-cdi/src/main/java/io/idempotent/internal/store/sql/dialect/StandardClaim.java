@@ -103,7 +103,7 @@ class StandardClaim {
             }
             claim.onRowFound().run();
             Optional<Row> row = dialect.read(session, digest);
-            boolean isReleased = row.flatMap(claim::findRelease).isPresent();
+            boolean isReleased = row.filter(claim::knowsReleaseOf).isPresent();
             if (row.isPresent() && !row.get().canBeTakenOver() && !isReleased) {
                 return isLockOutOfSight(row.get())
                         ? StaleSnapshotException.ofInvisibleRow()
