@@ -3,6 +3,7 @@
 package io.idempotent.internal.protocol.attempt;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -59,8 +60,7 @@ public final class Attempt {
 
     private final AtomicReference<@Nullable CommitCheck> commitCheck = new AtomicReference<>();
     private final AtomicReference<@Nullable LockRelease> lockRelease = new AtomicReference<>();
-
-    private volatile BooleanSupplier mayBeRetried = () -> false;
+    private final AtomicReference<BooleanSupplier> retryTest = new AtomicReference<>(() -> false);
 
     /** The current state, which is replaced only while this object's lock is held. */
     private volatile AttemptState state = AttemptState.RESERVED;
@@ -123,11 +123,11 @@ public final class Attempt {
 
     /** Sets the test that tells, after a rollback, whether an interceptor of this call may run its method again. */
     public void detectRetriesBy(BooleanSupplier test) {
-        mayBeRetried = test;
+        retryTest.set(test);
     }
 
     boolean mayBeRetried() {
-        return mayBeRetried.getAsBoolean();
+        return Objects.requireNonNull(retryTest.get()).getAsBoolean();
     }
 
     void releaseLockBy(LockRelease release) {

@@ -19,6 +19,7 @@ import java.util.WeakHashMap;
 
 import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.support.types.JdkClasses;
+import io.idempotent.internal.support.types.NotThreadSafe;
 import io.idempotent.internal.support.types.PerClass;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Products: EclipseLink 4.0 and 5.0. Test: {@code DuplicateMomentsIT}.
  */
+@NotThreadSafe
 public final class UnloadedRelations {
     private static final String VALUE_HOLDER = "org.eclipse.persistence.indirection.ValueHolderInterface";
     private static final String HOLDER_IN_UNIT = "org.eclipse.persistence.internal.indirection.UnitOfWorkValueHolder";
