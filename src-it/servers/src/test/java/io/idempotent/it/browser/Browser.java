@@ -250,6 +250,11 @@ public final class Browser implements ScriptedPage {
         }
     }
 
+    /** Returns the errors that this tab has logged, such as a script that has thrown or could not be loaded. */
+    public List<String> listErrors() {
+        return List.copyOf(page.complaints);
+    }
+
     /** No error, nothing asked for that is not there, no breach of a page's policy, and no other host than that of an address. */
     public void assertClean(URI address) {
         assertThat(page.complaints).isEmpty();

@@ -211,7 +211,9 @@ record Tab(Browser browser, Form form, Network network, RunningShop shop) {
     /** The page must show the id of the newest row, which must be for this article. */
     Tab confirms(String article) {
         Matcher confirmation = CONFIRMATION.matcher(text());
-        assertThat(confirmation.find()).as("a confirmation in: %s", text()).isTrue();
+        assertThat(confirmation.find())
+                .as("a confirmation in: %s%nThe browser's errors: %s", text(), browser.listErrors())
+                .isTrue();
         assertThat(shop.query("SELECT id || ' ' || orderno FROM booking ORDER BY id"))
                 .endsWith(confirmation.group(1) + " " + article);
         return this;
