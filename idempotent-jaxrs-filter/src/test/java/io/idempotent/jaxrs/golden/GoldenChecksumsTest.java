@@ -61,7 +61,10 @@ class GoldenChecksumsTest {
             entry("986b235a", "e2fd836f59dd99ff2352219b267a35112207261935c16ed619d5f456a4844290"),
             entry("986b235a-level-1.3", "32f8068172abbfd51eb366d928bc586d9ab963028914ab5d3487c7ed6fafbc41"),
             entry("986b235a-encrypted", "a05a85877491eea5a827ab5ba4e9d040494453391bddf04b0be8369039fdf7a7"),
-            entry("986b235a-drafts", "ffcd10b81b17d91acd83b25aeeda0c30497b60d9c5076ab8f104855e386330da"));
+            entry("986b235a-drafts", "ffcd10b81b17d91acd83b25aeeda0c30497b60d9c5076ab8f104855e386330da"),
+            entry("application-1.9-no-charset", "70e7af8b8d6a5184daec5900b159b25941f1e113ea0148ef191ab52c78af11df"),
+            entry("986b235a-encrypted-no-charset", "91df75c6d0bd173ba8b95bcaced4289a0fc2338a5dad7cf85168adcaa08f532a"),
+            entry("986b235a-drafts-no-charset", "07e819a0a2e166124c8c2e640a29ba2f2782baeab81c88d385c94a05829d159b"));
 
     @Test
     void noFile_isChangedOrRemoved() throws Exception {

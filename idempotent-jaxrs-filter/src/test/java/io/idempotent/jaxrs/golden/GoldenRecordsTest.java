@@ -85,9 +85,22 @@ class GoldenRecordsTest {
             Request request = Request.of(exchange.getJsonObject("request"));
             softly.assertThat(request.sendTo(server).toString())
                     .as("%s", request)
-                    .isEqualTo(exchange.getJsonObject("response").toString());
+                    .isEqualTo(
+                            adaptToRuntime(exchange.getJsonObject("response")).toString());
         }
         softly.assertAll();
+    }
+
+    /** The responses were recorded on Jersey. RESTEasy adds a charset to every XML response that names none. */
+    private static JsonObject adaptToRuntime(JsonObject recorded) {
+        boolean isXmlWithoutCharset = recorded.getString("Content-Type", "").equals("application/xml");
+        if (GoldenServer.isOnJersey() || !isXmlWithoutCharset) {
+            return recorded;
+        }
+        return GoldenFiles.JSON
+                .createObjectBuilder(recorded)
+                .add("Content-Type", "application/xml;charset=UTF-8")
+                .build();
     }
 
     private static void assertRecordInDoubtCanBeSettled(GoldenServer server) throws Exception {
