@@ -48,4 +48,13 @@ public final class PayaraAutodeployServer extends DroppingServer {
     Path drop() {
         return directory().resolve("root/autodeploy");
     }
+
+    /**
+     * An application stops responding before Payara has removed it, and a request for the metrics can fail in between.
+     * The marker alone is not enough, because that of an earlier undeployment stays until the next deployment has ended.
+     */
+    @Override
+    boolean isGone(Deployment deployment) {
+        return !answers(deployment) && Files.exists(Path.of(file(deployment) + "_undeployed"));
+    }
 }
