@@ -64,7 +64,13 @@ class GoldenChecksumsTest {
             entry("986b235a-drafts", "ffcd10b81b17d91acd83b25aeeda0c30497b60d9c5076ab8f104855e386330da"),
             entry("application-1.9-no-charset", "70e7af8b8d6a5184daec5900b159b25941f1e113ea0148ef191ab52c78af11df"),
             entry("986b235a-encrypted-no-charset", "91df75c6d0bd173ba8b95bcaced4289a0fc2338a5dad7cf85168adcaa08f532a"),
-            entry("986b235a-drafts-no-charset", "07e819a0a2e166124c8c2e640a29ba2f2782baeab81c88d385c94a05829d159b"));
+            entry("986b235a-drafts-no-charset", "07e819a0a2e166124c8c2e640a29ba2f2782baeab81c88d385c94a05829d159b"),
+            entry("ccd6322e", "6c19ebe83890fbcce87e518972dd6c5e190a8f4dec6117729820c1cc32b487d8"),
+            entry("ccd6322e-level-1.3", "3b7a75d2c126b0de100fe94e8be44c7c33925a808e68939e4f1c9c946cf010ec"),
+            entry("ccd6322e-encrypted", "0858a60d5ece78efa6a8df866d7fac40a28a53d4c38ce52d0f4d9de77f8adeee"),
+            entry("ccd6322e-drafts", "465f8123242876912fb9252d8ac84ea3db1101b6aebe9fcb5c8729d9b8707398"),
+            entry("application-1.9.1", "2ecebc666511d80bbc823d5e41b7cc8d7125253720c05b33c9188071c9d94d82"),
+            entry("ccd6322e-bodies", "b1a66c7fe8ccfa6d3f6f584d7dad8ac4b4e538cdc8e812aa72a743346e36ef10"));
 
     @Test
     void noFile_isChangedOrRemoved() throws Exception {

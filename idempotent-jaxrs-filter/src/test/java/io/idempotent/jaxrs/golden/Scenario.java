@@ -4,6 +4,7 @@ package io.idempotent.jaxrs.golden;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ final class Scenario {
     static final Request FINISH = post("call/finish");
     static final Request SEND_HELD_RESPONSES = post("accounts/finish");
     private static final String JSON = "application/json";
+    private static final String FORM = "application/x-www-form-urlencoded";
     private static final String LINE = "{ \"quantity\": 2, \"article\": \"th\\u00e9\" }";
     private static final String OTHER_LINE = "{ \"quantity\": 3, \"article\": \"th\\u00e9\" }";
 
@@ -62,6 +64,58 @@ final class Scenario {
         if (additions.contains("application-1.9")) {
             addXmlResponses();
         }
+        if (additions.contains("application-1.9.1")) {
+            addBodiesInOtherCharsets();
+            addLargeBodies();
+        }
+    }
+
+    private void addBodiesInOtherCharsets() {
+        String json = "{\"sent\": 1, \"article\": \"thé\", \"quantity\": 2}";
+        for (String method : List.of("whole", "stamped")) {
+            addImport(method, "marked", JSON, "\uFEFF" + json, StandardCharsets.UTF_8);
+            addImport(method, "utf-16", JSON + ";charset=UTF-16", json, StandardCharsets.UTF_16);
+            addImport(method, "marked-utf-16le", JSON + ";charset=UTF-16LE", "\uFEFF" + json, StandardCharsets.UTF_16LE);
+            addImport(method, "undeclared-utf-16", JSON, json, StandardCharsets.UTF_16LE);
+            addImport(method, "latin", JSON + ";charset=ISO-8859-1", json, StandardCharsets.ISO_8859_1);
+            addImport(method, "undeclared-latin", JSON, json, StandardCharsets.ISO_8859_1);
+            addImport(method, "not-ascii", JSON + ";charset=US-ASCII", json, StandardCharsets.UTF_8);
+            addImport(method, "unknown", JSON + ";charset=binary", json, StandardCharsets.UTF_8);
+            addImport(method, "malformed", JSON, json + ",", StandardCharsets.UTF_8);
+        }
+        String form = "article=th%E9&quantity=2";
+        addImport("whole", "latin-form", FORM + ";charset=ISO-8859-1", form, StandardCharsets.US_ASCII);
+        addImport("whole", "ascii-text", "text/plain;charset=US-ASCII", form, StandardCharsets.US_ASCII);
+        addImport("whole", "latin-text", "text/plain;charset=ISO-8859-1", form, StandardCharsets.US_ASCII);
+        addImport("whole", "unknown-text", "text/plain;charset=binary", form, StandardCharsets.US_ASCII);
+    }
+
+    /** The bodies are compressed, so that the records stay small. */
+    private void addLargeBodies() throws IOException {
+        for (int length : List.of(70_000, 1_100_000)) {
+            String note = "x".repeat(length);
+            for (String method : List.of("whole", "stamped")) {
+                String json = "{\"sent\": 1, \"note\": \"" + note + "\", \"quantity\": 2}";
+                addCompressed(keyed("imports/" + method, "json-" + length), JSON, json);
+            }
+            addCompressed(keyed("imports/whole", "form-" + length), FORM, "quantity=2&note=" + note);
+        }
+    }
+
+    private void addImport(String method, String key, String type, String text, Charset charset) {
+        Request request = keyed("imports/" + method, key);
+        retried(request.withBody(type, encode(text, charset)));
+        laterRequests.add(request.withBody(type, encode(text.replace('2', '3'), charset)));
+    }
+
+    private void addCompressed(Request request, String type, String text) throws IOException {
+        Request compressed = request.withHeader("Content-Encoding", "gzip");
+        retried(compressed.withBody(type, gzip(text)));
+        laterRequests.add(compressed.withBody(type, gzip(text.replace('2', '3'))));
+    }
+
+    private static String encode(String text, Charset charset) {
+        return new String(text.getBytes(charset), StandardCharsets.ISO_8859_1);
     }
 
     private void addXmlResponses() {
@@ -215,7 +269,7 @@ final class Scenario {
         retried(keyed("orders/typed", "typed").withBody(JSON, LINE));
         retried(keyed("orders/volatile", "text").withBody("text/plain", "two cups"));
         laterRequests.add(keyed("orders/volatile", "text").withBody("text/plain", "three cups"));
-        retried(keyed("orders/form", "form").withBody("application/x-www-form-urlencoded", "size=2&article=green+tea"));
+        retried(keyed("orders/form", "form").withBody(FORM, "size=2&article=green+tea"));
         Request file = post("orders/files/a%20b.bin").withMethod("PUT");
         retried(file.withHeader(Request.KEY, "bytes").withBody("application/octet-stream", "\0\377\r\n"));
         retried(file.withHeader(Request.KEY, "gzip")
