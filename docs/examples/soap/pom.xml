@@ -20,7 +20,7 @@
     <dependency>
       <groupId>io.idempotent</groupId>
       <artifactId>idempotent-cdi</artifactId>
-      <version>1.9.1</version>
+      <version>2.0.0</version>
     </dependency>
     <dependency>
       <groupId>jakarta.platform</groupId>
@@ -50,7 +50,7 @@
     <dependency>
       <groupId>io.idempotent</groupId>
       <artifactId>idempotent-junit</artifactId>
-      <version>1.9.1</version>
+      <version>2.0.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

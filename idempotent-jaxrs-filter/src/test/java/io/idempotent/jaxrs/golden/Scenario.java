@@ -75,7 +75,8 @@ final class Scenario {
         for (String method : List.of("whole", "stamped")) {
             addImport(method, "marked", JSON, "\uFEFF" + json, StandardCharsets.UTF_8);
             addImport(method, "utf-16", JSON + ";charset=UTF-16", json, StandardCharsets.UTF_16);
-            addImport(method, "marked-utf-16le", JSON + ";charset=UTF-16LE", "\uFEFF" + json, StandardCharsets.UTF_16LE);
+            addImport(
+                    method, "marked-utf-16le", JSON + ";charset=UTF-16LE", "\uFEFF" + json, StandardCharsets.UTF_16LE);
             addImport(method, "undeclared-utf-16", JSON, json, StandardCharsets.UTF_16LE);
             addImport(method, "latin", JSON + ";charset=ISO-8859-1", json, StandardCharsets.ISO_8859_1);
             addImport(method, "undeclared-latin", JSON, json, StandardCharsets.ISO_8859_1);

@@ -1,8 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-// Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.store;
-
-/** The cause of a rejection, as releases up to 1.5.0 serialize it. Only deserialization creates an instance. */
-final class MisconfiguredStoreException extends IllegalStateException {
-    private static final long serialVersionUID = 1L;
-}
