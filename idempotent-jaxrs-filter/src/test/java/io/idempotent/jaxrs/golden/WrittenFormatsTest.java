@@ -27,11 +27,17 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("deferred")
 class WrittenFormatsTest {
-    private static final String LAST_RELEASE = "d084b77d";
+    private static final String LAST_RELEASE = "ccd6322e-level-1.3";
     private static final Path DIRECTORY = Store.H2.directory(LAST_RELEASE);
     private static final String SECRET = "idempotent:secret";
 
-    /** In hexadecimal digits: the envelope's version and kind, and the version of the stored response. */
+    /** The results of these operations contain the time of the call. */
+    private static final List<String> WITH_TIME = List.of("clock", "calendar-job", "interval-job");
+
+    /** In hexadecimal digits: the envelope's version and each kind of outcome that has an HTTP response. */
+    private static final List<String> RESPONSE_KINDS = List.of("0105", "010a", "010b");
+
+    /** In hexadecimal digits: the envelope's version and kind, and the version or rule of its content. */
     private static final int VERSIONS = 6;
 
     /** In hexadecimal digits: the version and state of a Redis value, and its fingerprint. */
@@ -66,20 +72,22 @@ class WrittenFormatsTest {
 
     @Test
     void digestsAndFingerprints_ofRequestsAndPayloads_areUnchanged() {
-        assertUnchanged(columns -> columns.getString("state") + " " + hex(columns, "fingerprint"));
+        assertUnchanged(columns -> String.join(
+                " ", columns.getString("state"), hex(columns, "fingerprint"), hex(columns, "fingerprint_by_name")));
     }
 
     @Test
     void resultsAndReplayedExceptions_areUnchanged() {
-        assertUnchanged(columns -> isResponse(columns) ? "" : hex(columns, "result"));
+        assertUnchanged(columns -> isResponse(columns) || hasTime(columns) ? "" : hex(columns, "result"));
     }
 
-    /** The rest depends on the JAX-RS runtime. */
+    /** The rest depends on the JAX-RS runtime or on the time. */
     @Test
-    void versionOfStoredResponses_isUnchanged() {
+    void versionsOfResponsesAndTimedResults_areUnchanged() {
         assertThat(rowsThen).anyMatch(row -> isResponse(row.getJsonObject("columns")));
 
-        assertUnchanged(columns -> isResponse(columns) ? hex(columns, "result").substring(0, VERSIONS) : "");
+        assertUnchanged(columns ->
+                isResponse(columns) || hasTime(columns) ? hex(columns, "result").substring(0, VERSIONS) : "");
     }
 
     /** Only operations without a database have the same names in every installation. */
@@ -114,9 +122,10 @@ class WrittenFormatsTest {
     private static Map<String, String> byRecord(List<JsonObject> rows, Function<JsonObject, String> property) {
         Map<String, String> values = new TreeMap<>();
         for (JsonObject row : rows) {
-            // The running call is not among the first requests, and series of numbers have no operation.
-            if (!List.of("", "running").contains(operation(row))) {
-                JsonObject columns = row.getJsonObject("columns");
+            JsonObject columns = row.getJsonObject("columns");
+            // The running and held calls are not among the first requests, and series of numbers have no operation.
+            boolean isHeld = columns.getString("key_text", "").equals("unsent");
+            if (!isHeld && !List.of("", "running").contains(operation(row))) {
                 values.put(operation(row) + " " + hex(columns, "digest"), property.apply(columns));
             }
         }
@@ -134,8 +143,11 @@ class WrittenFormatsTest {
     }
 
     private static boolean isResponse(JsonObject columns) {
-        return List.of("order", "typed", "form", "file", "cancel", "unpaid", "declined", "checkout")
-                .contains(columns.getString("operation", ""));
+        return RESPONSE_KINDS.stream().anyMatch(hex(columns, "result")::startsWith);
+    }
+
+    private static boolean hasTime(JsonObject columns) {
+        return WITH_TIME.contains(columns.getString("operation", ""));
     }
 
     private static String operation(JsonObject row) {

@@ -12,7 +12,6 @@ import io.idempotent.it.hidden.Wire;
 import io.idempotent.it.ordinary.OrdinaryFilters;
 import io.idempotent.jaxrs.fixtures.RetryNode;
 import io.idempotent.jaxrs.fixtures.TestLogin;
-import io.idempotent.testing.DefaultsLevel;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -22,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** At level 1.3, a key expression gives another caller neither hidden nor altered data, and the log explains a rejection. */
+/** A key expression gives another caller neither hidden nor altered data, and the log explains a rejection. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GuessedKeysTest {
     private RetryNode node;
@@ -113,7 +112,7 @@ class GuessedKeysTest {
 
     @BeforeAll
     void start() throws Exception {
-        node = new RetryNode(DefaultsLevel.NEWEST, Notices.class, OrdinaryFilters.class);
+        node = new RetryNode(Notices.class, OrdinaryFilters.class);
     }
 
     @AfterAll

@@ -28,12 +28,11 @@ import io.idempotent.it.hidden.Wire;
 import io.idempotent.jaxrs.fixtures.DoubtDesk;
 import io.idempotent.jaxrs.fixtures.PoolDuringCommit;
 import io.idempotent.jaxrs.fixtures.RetryNode;
-import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -129,12 +128,11 @@ class ChangeDuringCommitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ENLISTS, 1.3", "THROWS, 1.3", "DOES_NOT_ENLIST, 1.3", "DOES_NOT_ENLIST, 1.0"})
-    void duplicate_getsTheSentResponse_andWaitsOnlyIfTheCommitCannotStoreIt(PoolDuringCommit pool, String level)
-            throws Exception {
+    @EnumSource
+    void duplicate_getsTheSentResponse_andWaitsOnlyIfTheCommitCannotStoreIt(PoolDuringCommit pool) throws Exception {
         // Redis would hold every duplicate back until the response is sent.
         Map<String, String> settings = Map.of(PoolDuringCommit.SETTING, pool.name(), "idempotent.redis.address", "");
-        try (RetryNode node = new RetryNode(level, settings, Articles.class, Disturbances.class)) {
+        try (RetryNode node = new RetryNode(settings, Articles.class, Disturbances.class)) {
             assertThat(save(node, "early").join()).isEqualTo(FLUSHED);
             assertThat(node.log()).as("after a method that flushes").doesNotContain(WARNING);
 
@@ -165,7 +163,7 @@ class ChangeDuringCommitTest {
                 "",
                 DoubtDesk.Charges.class.getName() + "/charge/Idempotent/recovery",
                 "RETRY");
-        try (RetryNode node = new RetryNode(DefaultsLevel.NEWEST, settings, Articles.class, Disturbances.class)) {
+        try (RetryNode node = new RetryNode(settings, Articles.class, Disturbances.class)) {
             assertThat(save(node, "early").join()).isEqualTo(FLUSHED);
             assertThat(node.log()).as("after a method that flushes").doesNotContain(WARNING);
 
@@ -178,7 +176,7 @@ class ChangeDuringCommitTest {
 
     @Test
     void getterThatMayQuery_causesAWarning_unlessTheMethodFlushes() throws Exception {
-        try (RetryNode node = new RetryNode(DefaultsLevel.NEWEST, Articles.class, Disturbances.class)) {
+        try (RetryNode node = new RetryNode(Articles.class, Disturbances.class)) {
             assertThat(save(node, "querying-1").join()).contains("\"version\":1");
             assertThat(node.log()).as("after a method that flushes").doesNotContain(WARNING);
 
@@ -189,7 +187,7 @@ class ChangeDuringCommitTest {
 
     @Test
     void changedResult_isRenderedOnceDuringTheCommit() throws Exception {
-        try (RetryNode node = new RetryNode(DefaultsLevel.NEWEST, Articles.class, Disturbances.class)) {
+        try (RetryNode node = new RetryNode(Articles.class, Disturbances.class)) {
             assertThat(save(node, "counting").join()).contains("\"version\":1");
             assertThat(CountedFlush.RENDERINGS).hasValue(1);
         }

@@ -36,7 +36,6 @@ import io.idempotent.KeyType;
 import io.idempotent.it.hidden.Wire;
 import io.idempotent.jaxrs.RepeatableProvider;
 import io.idempotent.jaxrs.fixtures.RetryNode;
-import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -220,7 +219,7 @@ class EditBeforeCommitTest {
     })
     void retry_getsTheFirstResponse(String path, String text) throws Exception {
         String expected = "{\"text\":\"" + text + "\"}";
-        try (RetryNode node = new RetryNode(DefaultsLevel.NEWEST, Labels.class)) {
+        try (RetryNode node = new RetryNode(Labels.class)) {
             assertThat(post(node, path)).isEqualTo(expected);
             Eventually.holds(Duration.ofMinutes(1), () -> !post(node, path).contains("in-progress"));
             assertThat(post(node, path)).as("the retry").isEqualTo(expected);

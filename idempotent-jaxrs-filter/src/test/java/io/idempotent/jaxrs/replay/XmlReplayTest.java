@@ -66,7 +66,6 @@ import io.idempotent.it.ordinary.Purchases;
 import io.idempotent.it.ordinary.ResponseKind;
 import io.idempotent.jaxrs.RepeatableProvider;
 import io.idempotent.jaxrs.fixtures.RetryNode;
-import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -445,8 +444,7 @@ public class XmlReplayTest {
 
     @Test
     void ownWriter_isNamedAsTheCause() throws Exception {
-        try (RetryNode node =
-                new RetryNode(DefaultsLevel.NEWEST, FOR_CRASHES, Orders.class, Hiders.class, Disturbances.class)) {
+        try (RetryNode node = new RetryNode(FOR_CRASHES, Orders.class, Hiders.class, Disturbances.class)) {
             Crashed first = crash(node, "written");
 
             assertThat(first.response()).contains("salary=");
@@ -461,7 +459,7 @@ public class XmlReplayTest {
     void retry_getsTheFirstResponse_behindOrdinaryFilters(@TempDir File directory) throws Exception {
         File records = new File(directory, "records.sql");
         List<Sent> firsts;
-        try (RetryNode node = new RetryNode(DefaultsLevel.NEWEST, Purchases.class, OrdinaryFilters.class)) {
+        try (RetryNode node = new RetryNode(Purchases.class, OrdinaryFilters.class)) {
             firsts = OrdinaryCases.xmlCases(1).stream().map(node.cases()::first).toList();
 
             assertThat(firsts).flatMap(node.cases()::breaches).isEmpty();
@@ -471,7 +469,7 @@ public class XmlReplayTest {
                     .isEmpty();
             node.saveRecords(records);
         }
-        try (RetryNode node = new RetryNode(DefaultsLevel.NEWEST, Purchases.class, OrdinaryFilters.class)) {
+        try (RetryNode node = new RetryNode(Purchases.class, OrdinaryFilters.class)) {
             node.loadRecords(records);
 
             assertThat(firsts).flatMap(node.cases()::breaches).isEmpty();
@@ -479,27 +477,27 @@ public class XmlReplayTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.2", DefaultsLevel.NEWEST})
-    void hiddenField_staysHidden(String level) throws Exception {
-        try (RetryNode node = new RetryNode(level, Hirings.class, Hiders.class, Disturbances.class)) {
+    @ValueSource(booleans = {false, true})
+    void hiddenField_staysHidden(boolean recognizesRetries) throws Exception {
+        Map<String, String> settings = Map.of(RetryNode.RECOGNIZE_RETRIES, String.valueOf(recognizesRetries));
+        try (RetryNode node = new RetryNode(settings, Hirings.class, Hiders.class, Disturbances.class)) {
             assertThat(HiddenFieldCases.xmlCases(1))
-                    .flatMap(new HiddenFieldCases(node, level)::breaches)
+                    .flatMap(new HiddenFieldCases(node, recognizesRetries ? "1.3" : "1.2")::breaches)
                     .isEmpty();
         }
     }
 
     @Test
     void hiddenField_staysHidden_afterACrash() throws Exception {
-        try (RetryNode node =
-                new RetryNode(DefaultsLevel.NEWEST, FOR_CRASHES, Hirings.class, Hiders.class, Disturbances.class)) {
-            assertThat(new HiddenFieldCases(node, DefaultsLevel.NEWEST).findXmlLeaksAfterCrash(node::saveNewestRecord))
+        try (RetryNode node = new RetryNode(FOR_CRASHES, Hirings.class, Hiders.class, Disturbances.class)) {
+            assertThat(new HiddenFieldCases(node, "1.3").findXmlLeaksAfterCrash(node::saveNewestRecord))
                     .isEmpty();
             assertThat(node.log()).containsPattern("IDEMPOTENT-482.*warning 480 names.*Masking");
         }
     }
 
     private static RetryNode startOrders() throws Exception {
-        return new RetryNode(DefaultsLevel.NEWEST, FOR_CRASHES, Orders.class, Disturbances.class);
+        return new RetryNode(FOR_CRASHES, Orders.class, Disturbances.class);
     }
 
     /** Sends a first request, and then undoes what was stored after its commit. */

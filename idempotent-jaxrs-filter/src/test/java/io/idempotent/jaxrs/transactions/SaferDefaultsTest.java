@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-/** From level 1.1 on, plain {@code @Transactional} rolls back every failure, and a duplicate waits. */
+/** Without any setting, plain {@code @Transactional} rolls back every failure, and a duplicate waits. */
 public class SaferDefaultsTest {
     private static final CountDownLatch ENTERED = new CountDownLatch(1);
     private static final CountDownLatch RELEASED = new CountDownLatch(1);

@@ -13,7 +13,6 @@ import jakarta.ws.rs.Path;
 import io.idempotent.jaxrs.fixtures.Database;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.jaxrs.fixtures.TestLogin;
-import io.idempotent.testing.DefaultsLevel;
 import org.jspecify.annotations.Nullable;
 
 /** Runs {@link OfferResources} on H2. */
@@ -27,8 +26,8 @@ final class OfferServer {
 
     private OfferServer() {}
 
-    static void start(String level) throws Exception {
-        if (server != null && level.equals(System.getProperty(DefaultsLevel.SETTING))) {
+    static void start() throws Exception {
+        if (server != null) {
             return;
         }
         Stream<Class<?>> resources =
@@ -37,8 +36,6 @@ final class OfferServer {
                 Stream.of(OfferProviders.class.getClasses()).filter(type -> !type.isAnnotation());
         server = RunningServer.with(
                 Map.of(
-                        DefaultsLevel.SETTING,
-                        level,
                         "idempotent.store",
                         "auto",
                         "idempotent.datasource",

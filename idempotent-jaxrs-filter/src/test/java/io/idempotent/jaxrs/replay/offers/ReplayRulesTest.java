@@ -12,7 +12,6 @@ import io.idempotent.jaxrs.internal.replay.ResponsePathRules;
 import io.idempotent.jaxrs.internal.replay.ResponsePipeline;
 import io.idempotent.jaxrs.replay.offers.Offer.Behind;
 import io.idempotent.jaxrs.replay.offers.Offer.Endpoint;
-import io.idempotent.testing.DefaultsLevel;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +29,7 @@ import static io.idempotent.jaxrs.replay.offers.Offer.GONE;
 import static io.idempotent.jaxrs.replay.offers.Offer.WITH_COST;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The rules of a replay at the newest level of the defaults. They are grouped in interfaces, to share one server. */
+/** The rules of a replay. They are grouped in interfaces, to share one server. */
 class ReplayRulesTest
         implements RetryRules,
                 OtherUserRules,
@@ -41,7 +40,7 @@ class ReplayRulesTest
                 ExchangeRules {
     @BeforeAll
     static void start() throws Exception {
-        OfferServer.start(DefaultsLevel.NEWEST);
+        OfferServer.start();
     }
 
     @AfterAll

@@ -21,6 +21,7 @@ import io.idempotent.testing.LogBook;
 import net.gateway.Filters;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,17 +32,13 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 /** A retry reveals no more than the first response, although no analysis can see how the method chose its view. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class OpaqueProvidersContract {
+@Tag("slow")
+class OpaqueProvidersTest {
     static final List<String> KEY_TYPES = List.of("header", "argument");
 
     final LogBook log = LogBook.open();
-    private final String defaults;
     RunningServer server;
     private List<String> atStartup;
-
-    OpaqueProvidersContract(String defaults) {
-        this.defaults = defaults;
-    }
 
     @ParameterizedTest
     @ValueSource(
@@ -96,13 +93,31 @@ abstract class OpaqueProvidersContract {
     @ValueSource(strings = {"harmless", "wrapped", "declared"})
     void repeatableProviders_costNoReplay(String method) {
         for (String keyType : KEY_TYPES) {
-            assertRetryOfUnsentResponse(method, afterUnsent(keyType + "/" + method));
+            // A response that a running node has not sent is never rebuilt.
+            assertThat(afterUnsent(keyType + "/" + method)).contains("answer-gone");
         }
         assertThat(forAnotherUser(method)).isEqualTo(plain(method));
     }
 
-    void assertRetryOfUnsentResponse(String method, String retry) {
-        assertThat(retry).isEqualTo(plain(method));
+    @ParameterizedTest
+    @ValueSource(strings = {"entity", "response", "interceptorStream", "exception"})
+    void unsentResponse_andAnotherCaller_areGone(String method) {
+        for (String keyType : KEY_TYPES) {
+            assertThat(afterUnsent(keyType + "/" + method)).contains("answer-gone");
+        }
+        assertThat(forAnotherUser(method)).contains("answer-gone");
+    }
+
+    @Test
+    void duplicateBeforeTheResponse_isInProgress() {
+        AtomicReference<String> duplicate = new AtomicReference<>();
+        Filters.beforeResponse = () -> {
+            Filters.beforeResponse = () -> {};
+            duplicate.set(send(request("argument/entity", "early")));
+        };
+
+        assertThat(send(request("argument/entity", "early"))).isEqualTo(plain("entity"));
+        assertThat(duplicate.get()).contains("in-progress");
     }
 
     @Test
@@ -121,8 +136,6 @@ abstract class OpaqueProvidersContract {
                         // A response that is stored later must amend an encrypted outcome, too.
                         "idempotent.encryption.keys",
                         "a:" + "A".repeat(44),
-                        "idempotent.defaults",
-                        defaults,
                         "idempotent.http.repeatable-providers",
                         "net.gateway.Filters.ListedAudit"),
                 Stream.concat(
