@@ -99,8 +99,8 @@ public record OutcomeWithResponse(Rule rule, long awaitedAt, Bytes unfiltered, B
     }
 
     /**
-     * Returns the outcome to store if the HTTP request has ended without sending a response. With exact replay (any
-     * rule but {@link Rule#TIMED}), the outcome is marked so that a retry never gets a response that is rebuilt from
+     * Returns the outcome to store if the HTTP request has ended without sending a response. Under any
+     * rule but {@link Rule#TIMED}, the outcome is marked so that a retry never gets a response that is rebuilt from
      * the method's result. The reason is that a response filter may have thrown on purpose, to hide that result from
      * the client. An outcome that already has a response is returned unchanged.
      */

@@ -49,11 +49,6 @@ record EntityWriter(
                 providers.getMessageBodyWriter(entityClass, type, resource.annotations(), mediaType));
     }
 
-    /** Returns whether the runtime has a writer that serializes arbitrary objects in the given content type. */
-    boolean takesAnything(MediaType mediaType) {
-        return !usesJaxbForAnyClass(mediaType) && isWrittenByRuntime(new Anything(), Anything.class, mediaType);
-    }
-
     /** A runtime with {@link DirectWriters} accepts every class for XML, but uses JAXB, with its callbacks. */
     private boolean usesJaxbForAnyClass(MediaType mediaType) {
         return direct.isPresent() && Jaxb.isXml(mediaType);

@@ -16,7 +16,7 @@
  *
  * <p>If the method runs, {@code FirstRequest} supplies the draft that the commit stores, unless the operation stores
  * the result itself. If the policy asks for it, one more statement stores the sent response. If the key was used
- * before, {@code Duplicate} reads the record and carries out the policy's decision. With <em>exact replay</em>, the
+ * before, {@code Duplicate} reads the record and carries out the policy's decision. The
  * first caller gets the sent response. Another caller gets a response that is rebuilt from the draft or the outcome,
  * but only if it equals the sent response or the application's code is declared repeatable.
  *

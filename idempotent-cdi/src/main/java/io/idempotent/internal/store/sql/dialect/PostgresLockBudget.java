@@ -18,9 +18,9 @@ import io.idempotent.internal.support.settings.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps claims from filling PostgreSQL's lock table, which all applications on a server share. A claim holds two
- * advisory locks until its transaction ends, and each takes an entry in that table. The claims of one transaction may
- * take half of the entries, and all claims of one node may take four fifths. Thread-safe.
+ * Keeps claims from filling PostgreSQL's lock table, which all applications on a server share. A claim holds an
+ * advisory lock until its transaction ends, which takes an entry in that table. The claims of one transaction may take a
+ * quarter of the entries, and all claims of one node may take two fifths. Thread-safe.
  */
 final class PostgresLockBudget {
     static final Sql LOCK_TABLE = Sql.of(Locks.NONE, """

@@ -94,16 +94,8 @@ public record TableNames(TablePrefix prefix, Optional<String> schema, String quo
         return name.group(1) != null ? of(prefixed(name.group())) : prefixed(name.group());
     }
 
-    /** Returns the table names and the prefix for the placeholders in statement templates. */
+    /** Returns the table names for the placeholders in statement templates. */
     public Map<String, String> placeholders() {
-        return Map.of(
-                "reservation",
-                of(reservation()),
-                "lease",
-                of(lease()),
-                "series",
-                of(series()),
-                "prefix",
-                prefix.text());
+        return Map.of("reservation", of(reservation()), "lease", of(lease()), "series", of(series()));
     }
 }
