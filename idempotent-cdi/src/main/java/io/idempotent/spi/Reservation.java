@@ -26,9 +26,9 @@ import io.idempotent.Recovery;
  * @param commitsAsync whether a database may reply before the reservation is on its disk. The reservation must be on
  *     the disk once a renewal is confirmed or the completion has committed
  * @param fingerprintByName a second hash of the payload, which ignores the order of the payload's components and skips
- *     null components; {@link Fingerprint#NONE} for a call without a payload. It is empty if only equal fingerprints
- *     match, as for HTTP requests. A store may ignore it, or use it through {@link #secondFingerprint} and
- *     {@link #matches}
+ *     null components; {@link Fingerprint#NONE} for a call without a payload. For an HTTP request, it is the hash of
+ *     the values in a large body, or in JSON with a byte order mark. It is empty if only equal fingerprints match, as
+ *     for other HTTP requests. A store may ignore it, or use it through {@link #secondFingerprint} and {@link #matches}
  */
 public record Reservation(
         Digest digest,

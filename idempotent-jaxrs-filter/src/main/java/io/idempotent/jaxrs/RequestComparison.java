@@ -12,6 +12,9 @@ import java.lang.annotation.Target;
  * Defines what makes two requests with one idempotency key the same. The same request gets the stored response; another one is
  * rejected with 422. By default the HTTP method, path, query, media type and body are compared, and no header or cookie is.
  *
+ * <p>JSON and URL-encoded forms are compared by their values, so the order of fields, their formatting and a byte order
+ * mark before JSON do not count.
+ *
  * <pre>
  * &#64;POST
  * &#64;Transactional(rollbackOn = Exception.class)
@@ -60,8 +63,8 @@ public @interface RequestComparison {
     /**
      * Lists the body fields that are not compared, because they may change, appear or disappear on a retry, for example
      * a delivery counter. In JSON, a field is a path of member names from the root, such as {@code card.cryptogram}; a
-     * path passes through arrays. In a URL-encoded or multipart form, it is the field's exact name. JSON and
-     * URL-encoded forms above 1 MiB are compared by their bytes, with all fields.
+     * path passes through arrays. In a URL-encoded or multipart form, it is the field's exact name. No field is
+     * ignored in a body that is compared by its bytes, for example malformed JSON.
      *
      * @return paths or names
      */

@@ -103,13 +103,13 @@ class ChangedComparisonTest {
         return response.statusCode() + (AbstractHttpTest.isReplay(response) ? " replayed" : "");
     }
 
-    private static void storeAs(int version, String key) throws Exception {
+    private static void storeAs(int version, String key, String body) throws Exception {
         Database database = server.bean(Database.class);
         database.execute("DELETE FROM idempotency_reservation");
-        assertThat(send(version, key, "north", BODY)).isEqualTo("200");
-        assertThat(send(3, key, "north", BODY)).isEqualTo("200");
-        database.execute("UPDATE idempotency_reservation SET fingerprint = (SELECT fingerprint FROM"
-                + " idempotency_reservation WHERE operation NOT LIKE '%Current%')");
+        assertThat(send(version, key, "north", body)).isEqualTo("200");
+        assertThat(send(3, key, "north", body)).isEqualTo("200");
+        database.execute("UPDATE idempotency_reservation SET (fingerprint, fingerprint_by_name) = (SELECT fingerprint,"
+                + " fingerprint_by_name FROM idempotency_reservation WHERE operation NOT LIKE '%Current%')");
         assertThat(database.number("SELECT COUNT(*) FROM idempotency_reservation"))
                 .isEqualTo(2);
         redis.command("FLUSHALL");
@@ -117,7 +117,7 @@ class ChangedComparisonTest {
 
     @Test
     void recordFromBeforeAnyDeclaration_isComparedAsItWasStored() throws Exception {
-        storeAs(1, "one");
+        storeAs(1, "one", BODY);
 
         assertThat(send(3, "one", "north", BODY)).isEqualTo("200 replayed");
         assertThat(send(3, "one", "north", BODY.replace('5', '6'))).isEqualTo("422");
@@ -126,9 +126,20 @@ class ChangedComparisonTest {
 
     @Test
     void recordFromAShorterDeclaration_stillComparesItsHeader() throws Exception {
-        storeAs(2, "two");
+        storeAs(2, "two", BODY);
 
         assertThat(send(3, "two", "north", BODY)).isEqualTo("200 replayed");
         assertThat(send(3, "two", "south", BODY)).isEqualTo("422");
+    }
+
+    @Test
+    void recordOfALargeBody_isComparedByValueUnderItsOwnRules() throws Exception {
+        String blanks = " ".repeat(70_000);
+        storeAs(2, "three", BODY + blanks);
+
+        assertThat(send(3, "three", "north", blanks + BODY)).isEqualTo("200 replayed");
+        assertThat(send(3, "three", "north", BODY)).isEqualTo("200 replayed");
+        assertThat(send(3, "three", "south", blanks + BODY)).isEqualTo("422");
+        assertThat(send(3, "three", "north", blanks + BODY.replace('5', '6'))).isEqualTo("422");
     }
 }

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import io.idempotent.internal.protocol.reconcile.InDoubtRecords;
 import io.idempotent.internal.protocol.reconcile.ReconciliationDecision;
 import io.idempotent.internal.protocol.store.JobStore;
+import io.idempotent.internal.protocol.store.RecordMatcher;
 import io.idempotent.internal.protocol.store.StoreClock;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
@@ -92,8 +93,14 @@ public final class MemoryStore implements IdempotencyStore, InDoubtRecords, Stor
         synchronized (this) {
             present = expireAndFind(digest);
         }
-        return present.map(entry -> matches.test(entry.fingerprint()) ? state(entry) : Acquisition.Refused.MISMATCH)
+        return present.map(entry ->
+                        isMatch(entry, RecordMatcher.of(matches)) ? state(entry) : Acquisition.Refused.MISMATCH)
                 .orElseGet(() -> new Acquisition.InProgress(Duration.ZERO));
+    }
+
+    private static boolean isMatch(Entry entry, RecordMatcher matcher) {
+        Optional<Fingerprint> saved = entry.reservation().flatMap(Reservation::secondFingerprint);
+        return matcher.matches(entry.fingerprint(), second -> saved.equals(Optional.of(second)));
     }
 
     private Acquisition state(Entry present) {

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 
 import io.idempotent.internal.protocol.store.JobStore;
 import io.idempotent.internal.protocol.store.RecordCache;
+import io.idempotent.internal.protocol.store.RecordMatcher;
 import io.idempotent.internal.store.redis.Scripts.Step;
 import io.idempotent.internal.support.settings.Settings;
 import io.idempotent.spi.Acquisition;
@@ -107,7 +108,8 @@ public final class RedisStore implements IdempotencyStore, RecordCache, JobStore
     public Acquisition inspect(Digest digest, Predicate<Fingerprint> matches) {
         return execute(
                 scripts.read(digest),
-                reply -> PackedRecord.inspection(reply, matches),
+                reply ->
+                        PackedRecord.inspection(reply, secondFingerprints.offeredTo(RecordMatcher.of(matches), digest)),
                 Acquisition::unavailable,
                 nothingWasWritten -> {});
     }

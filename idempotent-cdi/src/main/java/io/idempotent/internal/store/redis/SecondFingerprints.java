@@ -14,8 +14,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
+import io.idempotent.internal.protocol.store.RecordMatcher;
 import io.idempotent.internal.store.redis.Scripts.Step;
 import io.idempotent.spi.Acquisition;
+import io.idempotent.spi.Digest;
 import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.Reservation;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +81,15 @@ final class SecondFingerprints {
             RedisSender.debug("A second fingerprint could not be saved", failure);
         }
         return reply;
+    }
+
+    /**
+     * Returns a predicate that lets the matcher look up second fingerprints of a record, and that throws if Redis does
+     * not reply. Each lookup has its own timeout, because the matcher may read a large request body in between.
+     */
+    Predicate<Fingerprint> offeredTo(RecordMatcher matcher, Digest digest) {
+        return stored -> matcher.matches(
+                stored, second -> isSaved(scripts.findSecond(digest, second), System.nanoTime() + timeout.toNanos()));
     }
 
     private boolean isSaved(Step find, long until) {

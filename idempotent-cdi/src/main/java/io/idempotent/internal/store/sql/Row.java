@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import io.idempotent.Recovery;
 import io.idempotent.internal.protocol.store.ChildKeyUse;
+import io.idempotent.internal.protocol.store.RecordMatcher;
 import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
 import io.idempotent.internal.protocol.store.RetentionMargin;
 import io.idempotent.internal.store.sql.statement.Parameters;
@@ -202,6 +203,10 @@ public record Row(
     /** Returns whether a new call has the same fingerprint as this row, and so is a retry of the row's call. */
     boolean matches(Reservation reservation) {
         return reservation.matches(fingerprint, secondFingerprint);
+    }
+
+    boolean matches(RecordMatcher matcher) {
+        return matcher.matches(fingerprint, second -> secondFingerprint.equals(Optional.of(second)));
     }
 
     /**

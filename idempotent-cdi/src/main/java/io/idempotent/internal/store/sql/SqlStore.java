@@ -23,6 +23,7 @@ import io.idempotent.internal.protocol.store.InPlaceClaims;
 import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
 import io.idempotent.internal.protocol.store.KeyHint;
 import io.idempotent.internal.protocol.store.LruMaps;
+import io.idempotent.internal.protocol.store.RecordMatcher;
 import io.idempotent.internal.protocol.store.RecordWatch;
 import io.idempotent.internal.protocol.store.StaleSnapshotException;
 import io.idempotent.internal.protocol.store.TransactionGuard;
@@ -120,7 +121,8 @@ public final class SqlStore implements DatabaseStore {
             return Acquisition.unavailable(database.reported(failure));
         }
         return found.filter(row -> !row.canBeTakenOver())
-                .map(row -> matches.test(row.fingerprint()) ? row.replyToDuplicate() : Acquisition.Refused.MISMATCH)
+                .map(row ->
+                        row.matches(RecordMatcher.of(matches)) ? row.replyToDuplicate() : Acquisition.Refused.MISMATCH)
                 .orElseGet(() -> new Acquisition.InProgress(Duration.ZERO));
     }
 

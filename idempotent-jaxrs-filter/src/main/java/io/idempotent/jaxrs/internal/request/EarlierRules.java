@@ -3,9 +3,10 @@
 package io.idempotent.jaxrs.internal.request;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
+import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Fingerprint;
 
 /**
@@ -14,24 +15,35 @@ import io.idempotent.spi.Fingerprint;
  * the stored one. This class therefore also compares under the earlier rules. Otherwise the retry would get a 422, the
  * client would send it again with a new key, and the method would run twice.
  *
+ * <p>Under each set of rules, including the current one, the record's body may also be another spelling of the same
+ * values. The record of a short body has those values in its first fingerprint, and that of a large or marked body in
+ * its second one.
+ *
  * @param rules the current rules
  * @param current the request's fingerprint under the current rules
- * @param withAllFields computes the request's fingerprint including the body fields that the current rules ignore
+ * @param content reads the body under the current rules
  */
-record EarlierRules(ComparisonRules rules, RequestFingerprint current, Reading withAllFields) {
-    /** Reads the request body again to compute another fingerprint. */
-    @FunctionalInterface
-    interface Reading {
-        Optional<RequestFingerprint> read() throws IOException;
+record EarlierRules(ComparisonRules rules, RequestFingerprint current, SpooledBody body, RequestContent content) {
+
+    boolean match(Fingerprint stored, Predicate<Fingerprint> isByValue) throws IOException {
+        return current.matchesWithSubsetOf(rules.compared(), stored::equals)
+                || matchesByValue(content, stored, isByValue)
+                || (!rules.ignoredBodyFields().isEmpty() && matchesWithAllFields(stored, isByValue));
     }
 
-    boolean match(Fingerprint stored) throws IOException {
-        List<HeaderOrCookie> compared = rules.compared();
-        return current.matchesWithSubsetOf(compared, stored)
-                || (!rules.ignoredBodyFields().isEmpty()
-                        && withAllFields
-                                .read()
-                                .filter(whole -> whole.matchesWithSubsetOf(compared, stored))
-                                .isPresent());
+    private boolean matchesWithAllFields(Fingerprint stored, Predicate<Fingerprint> isByValue) throws IOException {
+        RequestContent all = content.withAllFields();
+        return matchesWithBody(all.digest(body).map(BodyDigest::hash), stored::equals)
+                || matchesByValue(all, stored, isByValue);
+    }
+
+    private boolean matchesByValue(RequestContent reading, Fingerprint stored, Predicate<Fingerprint> isByValue)
+            throws IOException {
+        return matchesWithBody(reading.wholeValues(body), stored::equals)
+                || matchesWithBody(reading.condensedValues(body), isByValue);
+    }
+
+    private boolean matchesWithBody(Optional<Bytes> hash, Predicate<Fingerprint> isStored) {
+        return hash.isPresent() && current.withBody(hash.get()).matchesWithSubsetOf(rules.compared(), isStored);
     }
 }

@@ -25,33 +25,51 @@ final class FormFields {
 
     private static final String PATH_SEPARATORS = "/;=,";
 
+    /** The most characters of one encoded field, which is read into memory as a whole. */
+    private static final int LONGEST_FIELD = 16 * 1024 * 1024;
+
     private FormFields() {}
 
     /**
      * Returns a string that is the same for all encodings of the same form fields, without the ignored fields. The
-     * result is empty if the form cannot be decoded without loss.
+     * result is empty if the text cannot be decoded without loss, or needs more memory than the canonical form allows.
      */
-    static Optional<String> canonical(String form, Charset charset, Set<String> ignored) {
+    static Optional<String> canonical(TextCursor text, Charset charset, Set<String> ignored, CanonicalForm form) {
         Map<String, StringBuilder> fields = new TreeMap<>();
-        for (String field : form.split("&", -1)) {
-            if (!field.isEmpty()) {
-                int end = field.indexOf('=');
-                Optional<String> name = decode(end < 0 ? field : field.substring(0, end), charset);
-                Optional<String> value = decode(end < 0 ? "" : field.substring(end + 1), charset);
-                if (name.filter(ignored::contains).isPresent()) {
-                    continue;
-                }
-                if (name.isEmpty() || value.isEmpty()) {
-                    return Optional.empty();
-                }
-                fields.computeIfAbsent(frame(name.get()), added -> new StringBuilder())
-                        .append('=')
-                        .append(frame(value.get()));
+        long held = 0;
+        do {
+            String field = text.readWhile(next -> next != '&', LONGEST_FIELD);
+            int end = field.indexOf('=');
+            Optional<String> name = decode(end < 0 ? field : field.substring(0, end), charset);
+            if (field.isEmpty() || name.filter(ignored::contains).isPresent()) {
+                continue;
             }
+            Optional<String> value = decode(end < 0 ? "" : field.substring(end + 1), charset);
+            if (name.isEmpty() || value.isEmpty()) {
+                return Optional.empty();
+            }
+            held += add(fields, frame(name.get()), value.get(), form);
+        } while (held <= form.mostHeld() && text.take('&'));
+        return held > form.mostHeld() || text.hasNext() ? Optional.empty() : Optional.of(join(fields));
+    }
+
+    /** Adds a value to its field, and returns by how many characters the fields have grown. */
+    private static int add(Map<String, StringBuilder> fields, String name, String value, CanonicalForm form) {
+        StringBuilder values = fields.computeIfAbsent(name, added -> new StringBuilder());
+        int before = values.isEmpty() ? 0 : name.length() + values.length();
+        values.append('=').append(value.length()).append(':').append(value);
+        form.condenseValue(values, 0);
+        if (values.length() < value.length()) {
+            // The builder would otherwise retain the memory of the value that its hash has replaced.
+            values.trimToSize();
         }
+        return name.length() + values.length() - before;
+    }
+
+    private static String join(Map<String, StringBuilder> fields) {
         StringBuilder canonical = new StringBuilder();
         fields.forEach((name, values) -> canonical.append('&').append(name).append(values));
-        return Optional.of(canonical.toString());
+        return canonical.toString();
     }
 
     /**

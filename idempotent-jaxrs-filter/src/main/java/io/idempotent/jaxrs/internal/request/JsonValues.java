@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.request;
 
-import java.nio.CharBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +12,8 @@ import java.util.stream.Collectors;
 /**
  * Converts JSON to a canonical string. Two documents have the same canonical string exactly if they hold the same
  * values, whatever their member order, whitespace, escapes and number notation. An exponent is never expanded into
- * digits. A text has no canonical string if it is not JSON, has a duplicate member name, or is nested too deeply.
+ * digits. A text has no canonical string if it is not JSON, has a duplicate member name, is nested too deeply, or
+ * needs more memory than its {@link CanonicalForm} allows.
  */
 final class JsonValues {
     private static final int DEEPEST = 100;
@@ -21,15 +21,15 @@ final class JsonValues {
     private static final String ESCAPES = "\"\\/bfnrt";
     private static final String ESCAPED = "\"\\/\b\f\n\r\t";
 
-    /** The JSON text. The buffer's position is the next character to read. */
-    private final CharBuffer text;
+    private final TextCursor text;
+    private final CanonicalForm form;
 
     /** The canonical form of what has been read. Each value appends itself. */
-    private final StringBuilder canonical;
+    private final StringBuilder canonical = new StringBuilder();
 
-    private JsonValues(String text) {
-        this.text = CharBuffer.wrap(text.toCharArray());
-        this.canonical = new StringBuilder(text.length());
+    private JsonValues(TextCursor text, CanonicalForm form) {
+        this.text = text;
+        this.form = form;
     }
 
     /** A member of an object. Its canonical form has the name and the value. */
@@ -52,41 +52,35 @@ final class JsonValues {
      * form. An ignored member is given as a path of names joined by dots. The path passes through arrays, and applies
      * to each element.
      */
-    static Optional<String> canonical(String text, Set<String> ignored) {
-        JsonValues reader = new JsonValues(text);
+    static Optional<String> canonical(TextCursor text, Set<String> ignored, CanonicalForm form) {
+        JsonValues reader = new JsonValues(text, form);
         try {
             reader.readValue(0, ignored);
-            return reader.skipSpaceAndPeek() == 0 ? Optional.of(reader.canonical.toString()) : Optional.empty();
+            reader.skipSpaceAndPeek();
+            return text.hasNext() ? Optional.empty() : Optional.of(reader.canonical.toString());
         } catch (NoValueException none) {
             return Optional.empty();
         }
     }
 
     /** Skips whitespace, and returns the next character without consuming it. At the end of the text it returns 0. */
-    private char skipSpaceAndPeek() throws NoValueException {
-        char next = peek();
+    private char skipSpaceAndPeek() {
+        char next = text.peek();
         while (next == ' ' || next == '\t' || next == '\r' || next == '\n') {
-            text.get();
-            next = peek();
+            text.next();
+            next = text.peek();
         }
-        require(next != 0 || !text.hasRemaining());
         return next;
     }
 
-    /** Returns the next character without consuming it, or 0 at the end of the text. */
-    private char peek() {
-        return text.hasRemaining() ? text.get(text.position()) : 0;
-    }
-
     /** Skips whitespace, and then consumes the next character if it is the expected one. */
-    private boolean skip(char expected) throws NoValueException {
+    private boolean skip(char expected) {
         skipSpaceAndPeek();
-        return take(expected);
+        return text.take(expected);
     }
 
-    /** Consumes the next character if it is the expected one. */
-    private boolean take(char expected) {
-        return peek() == expected && text.get() == expected;
+    private void requireRoom() throws NoValueException {
+        require(canonical.length() <= form.mostHeld());
     }
 
     private static void require(boolean holds) throws NoValueException {
@@ -100,26 +94,31 @@ final class JsonValues {
         switch (skipSpaceAndPeek()) {
             case '{' -> readObject(depth, ignored);
             case '[' -> readArray(depth, ignored);
-            case '"' -> appendFramed(readString());
+            case '"' -> readString();
             case 't' -> readLiteral("true");
             case 'f' -> readLiteral("false");
             case 'n' -> readLiteral("null");
             default -> readNumber();
         }
+        requireRoom();
     }
 
     private void readObject(int depth, Set<String> ignored) throws NoValueException {
         List<Member> members = new ArrayList<>();
+        int start = canonical.length();
         skip('{');
         if (!skip('}')) {
             do {
-                Member member = readMember(depth, ignored);
-                if (!ignored.contains(member.name())) {
-                    members.add(member);
+                String name = readName();
+                if (ignored.contains(name)) {
+                    skipValue(depth + 1, below(name, ignored));
+                } else {
+                    members.add(readMember(name, depth + 1, below(name, ignored)));
                 }
             } while (skip(','));
             require(skip('}'));
         }
+        canonical.setLength(start);
         // Each canonical form begins with the member's name, so the members of one name become neighbours.
         members.sort(Comparator.comparing(Member::canonical));
         canonical.append('{');
@@ -131,17 +130,27 @@ final class JsonValues {
         canonical.append('}');
     }
 
-    /** Reads a member without leaving it in the canonical form, because its place depends on the other members. */
-    private Member readMember(int depth, Set<String> ignored) throws NoValueException {
-        require(skipSpaceAndPeek() == '"');
-        String name = readString();
-        require(skip(':'));
+    private String readName() throws NoValueException {
+        require(skip('"'));
+        String name = readCharacters(form.mostHeld());
+        require(text.take('"') && skip(':'));
+        return name;
+    }
+
+    /** Appends a member, which stays in that place only until its object is complete and can be sorted. */
+    private Member readMember(String name, int depth, Set<String> ignored) throws NoValueException {
         int start = canonical.length();
         appendFramed(name);
-        readValue(depth + 1, below(name, ignored));
-        Member member = new Member(name, canonical.substring(start));
-        canonical.setLength(start);
-        return member;
+        requireRoom();
+        int value = canonical.length();
+        readValue(depth, ignored);
+        form.condenseValue(canonical, value);
+        return new Member(name, canonical.substring(start));
+    }
+
+    /** Checks and drops an ignored value. It is always condensed, so that its size does not count. */
+    private void skipValue(int depth, Set<String> ignored) throws NoValueException {
+        new JsonValues(text, CanonicalForm.CONDENSED).readValue(depth, ignored);
     }
 
     private static Set<String> below(String name, Set<String> paths) {
@@ -154,11 +163,13 @@ final class JsonValues {
     }
 
     private void readArray(int depth, Set<String> ignored) throws NoValueException {
+        int start = canonical.length();
         canonical.append('[');
         skip('[');
         if (!skip(']')) {
             do {
                 readValue(depth + 1, ignored);
+                form.condenseSequence(canonical, start);
             } while (skip(','));
             require(skip(']'));
         }
@@ -167,14 +178,9 @@ final class JsonValues {
 
     private void readLiteral(String name) throws NoValueException {
         for (int i = 0; i < name.length(); i++) {
-            require(get() == name.charAt(i));
+            require(text.next() == name.charAt(i));
         }
         canonical.append(name.charAt(0));
-    }
-
-    private char get() throws NoValueException {
-        require(text.hasRemaining());
-        return text.get();
     }
 
     /**
@@ -185,42 +191,47 @@ final class JsonValues {
         canonical.append('"').append(content.length()).append(':').append(content);
     }
 
-    private String readString() throws NoValueException {
-        get();
-        String beginning = readUnescapedCharacters();
-        if (take('"')) {
+    /** Appends a string. If it is too long for one piece, each piece but the last follows a plus sign. */
+    private void readString() throws NoValueException {
+        int start = canonical.length();
+        text.next();
+        String piece = readCharacters(form.longestSequence());
+        while (!text.take('"')) {
+            canonical.append('+');
+            appendFramed(piece);
+            requireRoom();
+            form.condenseSequence(canonical, start);
+            piece = readCharacters(form.longestSequence());
+        }
+        appendFramed(piece);
+    }
+
+    /** Reads and unescapes the content of a string, until it has {@code most} characters or its closing quote follows. */
+    private String readCharacters(int most) throws NoValueException {
+        String beginning = readUnescapedCharacters(most);
+        if (text.peek() == '"') {
             return beginning;
         }
         StringBuilder content = new StringBuilder(beginning);
-        while (!take('"')) {
-            require(take('\\'));
-            content.append(readEscape()).append(readUnescapedCharacters());
+        while (content.length() < most && text.peek() != '"') {
+            require(text.take('\\'));
+            content.append(readEscape());
+            content.append(readUnescapedCharacters(most - content.length()));
         }
         return content.toString();
     }
 
     /** Reads up to the next quote, backslash or control character. */
-    private String readUnescapedCharacters() {
-        char[] all = text.array();
-        int start = text.position();
-        int end = start;
-        while (end < all.length && all[end] >= ' ' && all[end] != '"' && all[end] != '\\') {
-            end++;
-        }
-        text.position(end);
-        return readSince(start);
-    }
-
-    private String readSince(int start) {
-        return new String(text.array(), start, text.position() - start);
+    private String readUnescapedCharacters(int most) {
+        return text.readWhile(next -> next >= ' ' && next != '"' && next != '\\', most);
     }
 
     private char readEscape() throws NoValueException {
-        char kind = get();
+        char kind = text.next();
         if (kind == 'u') {
             char code = 0;
             for (int i = 0; i < 4; i++) {
-                char digit = get();
+                char digit = text.next();
                 require(digit < 0x7f && Character.digit(digit, 16) >= 0);
                 code = (char) (code * 16 + Character.digit(digit, 16));
             }
@@ -236,10 +247,10 @@ final class JsonValues {
      * last digit. For example, {@code 1.50} becomes {@code 15e-1;}.
      */
     private void readNumber() throws NoValueException {
-        String sign = take('-') ? "-" : "";
-        String integer = take('0') ? "0" : readDigits();
-        String fraction = take('.') ? readDigits() : "";
-        long exponent = take('e') || take('E') ? readExponent() : 0;
+        String sign = text.take('-') ? "-" : "";
+        String integer = text.take('0') ? "0" : readDigits();
+        String fraction = text.take('.') ? readDigits() : "";
+        long exponent = text.take('e') || text.take('E') ? readExponent() : 0;
 
         String digits = withoutLeadingZeros(integer.concat(fraction));
         if (digits.isEmpty()) {
@@ -256,7 +267,7 @@ final class JsonValues {
     }
 
     private long readExponent() throws NoValueException {
-        boolean isNegative = !take('+') && take('-');
+        boolean isNegative = !text.take('+') && text.take('-');
         String digits = withoutLeadingZeros(readDigits());
         require(digits.length() <= LONGEST_EXPONENT);
         long magnitude = digits.isEmpty() ? 0 : Long.parseLong(digits);
@@ -265,12 +276,9 @@ final class JsonValues {
 
     /** Reads one or more digits. */
     private String readDigits() throws NoValueException {
-        int start = text.position();
-        while (peek() >= '0' && peek() <= '9') {
-            text.get();
-        }
-        require(text.position() > start);
-        return readSince(start);
+        String digits = text.readWhile(next -> next >= '0' && next <= '9', form.mostHeld());
+        require(!digits.isEmpty());
+        return digits;
     }
 
     private static String withoutLeadingZeros(String digits) {

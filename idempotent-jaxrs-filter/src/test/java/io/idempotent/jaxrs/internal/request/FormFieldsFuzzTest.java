@@ -15,7 +15,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Forms, queries and paths: another spelling and an ignored field change nothing, and any other field does. */
 class FormFieldsFuzzTest extends FuzzTarget {
     private static Optional<String> canonical(String form) {
-        return FormFields.canonical(form, StandardCharsets.UTF_8, Set.of("sentAt"));
+        return FormFields.canonical(
+                new TextCursor(form), StandardCharsets.UTF_8, Set.of("sentAt"), CanonicalForm.WHOLE);
     }
 
     @Override

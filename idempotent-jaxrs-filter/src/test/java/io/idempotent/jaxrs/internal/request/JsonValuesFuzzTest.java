@@ -20,6 +20,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 class JsonValuesFuzzTest extends FuzzTarget {
     private final JsonProvider json = JsonProvider.provider();
 
+    private static Optional<String> canonical(String text, Set<String> ignored) {
+        return JsonValues.canonical(new TextCursor(text), ignored, CanonicalForm.WHOLE);
+    }
+
     @Override
     protected List<byte[]> seeds() {
         return Stream.of(
@@ -33,8 +37,8 @@ class JsonValuesFuzzTest extends FuzzTarget {
     @Override
     protected void check(byte[] input) {
         String text = new String(input, StandardCharsets.UTF_8);
-        Optional<String> canonical = JsonValues.canonical(text, Set.of());
-        Optional<String> reduced = JsonValues.canonical(text, Set.of("a.c", "d"));
+        Optional<String> canonical = canonical(text, Set.of());
+        Optional<String> reduced = canonical(text, Set.of("a.c", "d"));
         if (canonical.isEmpty()) {
             return;
         }
@@ -43,8 +47,7 @@ class JsonValuesFuzzTest extends FuzzTarget {
         // The other parser limits the length of numbers and exponents.
         if (text.length() < 1_000 && !text.matches("(?s).*[eE][+-]?\\d{9}.*")) {
             try (JsonReader reader = json.createReader(new StringReader(text))) {
-                assertThat(JsonValues.canonical(reader.readValue().toString(), Set.of()))
-                        .isEqualTo(canonical);
+                assertThat(canonical(reader.readValue().toString(), Set.of())).isEqualTo(canonical);
             }
         }
     }

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class JsonValuesTest {
 
     private static Optional<String> canonical(String text) {
-        return JsonValues.canonical(text, Set.of());
+        return JsonValues.canonical(new TextCursor(text), Set.of(), CanonicalForm.WHOLE);
     }
 
     @ParameterizedTest

@@ -6,7 +6,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,12 +32,14 @@ class RequestContentFuzzTest extends FuzzTarget {
         return packed.toByteArray();
     }
 
-    private static Optional<String> digest(String encoding, byte[] content) throws IOException {
+    private static Optional<List<Object>> digest(String encoding, byte[] content) throws IOException {
         try (SpooledBody body = SpooledBody.read(new ByteArrayInputStream(content), Long.MAX_VALUE)
                 .orElseThrow()) {
-            return new RequestContent(MediaType.APPLICATION_JSON_TYPE, encoding, LIMIT, Set.of())
-                    .digest(body)
-                    .map(Arrays::toString);
+            RequestContent reading = new RequestContent(MediaType.APPLICATION_JSON_TYPE, encoding, LIMIT, Set.of());
+            Optional<BodyDigest> digest = reading.digest(body);
+            return digest.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(List.of(digest.get(), reading.wholeValues(body), reading.condensedValues(body)));
         }
     }
 
