@@ -13,7 +13,7 @@ import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.protocol.store.LayeredStore;
 import io.idempotent.internal.protocol.store.ProvisionalClaim;
 import io.idempotent.internal.protocol.store.RecordWatch;
-import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
+import io.idempotent.internal.protocol.store.Sighting;
 import io.idempotent.internal.protocol.store.StaleSnapshotException;
 import io.idempotent.internal.protocol.store.TransactionGuard;
 import io.idempotent.internal.support.settings.Message;

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 import io.idempotent.StoreUnavailableException;
-import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;

@@ -4,7 +4,6 @@ package io.idempotent.internal.protocol.store;
 
 import java.util.Optional;
 
-import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;
@@ -20,22 +19,10 @@ import io.idempotent.spi.Reservation;
  */
 public interface InPlaceClaims {
 
-    /** What a claim does if the transaction's snapshot is older than the commit of the key's previous holder. */
-    enum SnapshotRule {
-        /** The claim acquires the key, and does not look at the snapshot. */
-        IGNORE,
-        /** The claim replies with a {@link StaleSnapshotException}. */
-        REJECT,
-        /** The same also applies if that holder has failed, because a method without a transaction cannot roll back. */
-        REJECT_EVEN_AFTER_FAILURE;
-
-        /** The rule of a claim that does not know its operation. */
-        public static final SnapshotRule STRICTEST = REJECT_EVEN_AFTER_FAILURE;
-    }
-
     /**
-     * Does the same as {@link RecordWatch#probe}, and ensures that no reservation will use a free row that it has found.
-     * A claim that locked a running reservation would keep that call from ending.
+     * Reads the key on a second connection, and reports an old row as taken if a claim has locked it. It ensures that no
+     * reservation will use a free row that it has found. A claim that locked a running reservation would keep that call
+     * from ending.
      */
     Optional<Sighting> prepare(Reservation reservation);
 

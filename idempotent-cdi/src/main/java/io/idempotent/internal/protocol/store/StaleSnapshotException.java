@@ -4,7 +4,7 @@ package io.idempotent.internal.protocol.store;
 
 import java.util.Optional;
 
-import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
+import io.idempotent.internal.protocol.store.Sighting.OldRow;
 import io.idempotent.spi.Acquisition;
 import org.jspecify.annotations.Nullable;
 

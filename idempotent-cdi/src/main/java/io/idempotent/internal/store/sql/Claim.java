@@ -4,9 +4,9 @@ package io.idempotent.internal.store.sql;
 
 import java.util.Optional;
 
-import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
 import io.idempotent.internal.protocol.store.Replies;
 import io.idempotent.internal.protocol.store.RetentionMargin;
+import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.internal.store.sql.Row.State;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.spi.Acquisition;

@@ -5,8 +5,8 @@ package io.idempotent.internal.store.sql;
 import java.sql.SQLException;
 import java.util.Optional;
 
-import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
-import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
+import io.idempotent.internal.protocol.store.Sighting.OldRow;
+import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 

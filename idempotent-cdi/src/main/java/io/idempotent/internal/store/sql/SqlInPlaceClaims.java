@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 
 import io.idempotent.internal.protocol.store.InPlaceClaims;
-import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
 import io.idempotent.internal.protocol.store.LruMaps;
-import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
-import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
 import io.idempotent.internal.protocol.store.Replies;
+import io.idempotent.internal.protocol.store.Sighting;
+import io.idempotent.internal.protocol.store.Sighting.OldRow;
+import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;

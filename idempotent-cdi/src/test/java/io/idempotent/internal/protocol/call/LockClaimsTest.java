@@ -12,10 +12,10 @@ import java.util.function.UnaryOperator;
 
 import io.idempotent.WhenInProgress;
 import io.idempotent.internal.protocol.store.InPlaceClaims;
-import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
-import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
-import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
 import io.idempotent.internal.protocol.store.Replies;
+import io.idempotent.internal.protocol.store.Sighting;
+import io.idempotent.internal.protocol.store.Sighting.OldRow;
+import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;

@@ -17,11 +17,11 @@ import java.util.function.Supplier;
 import io.idempotent.internal.protocol.store.ChildKeyUse;
 import io.idempotent.internal.protocol.store.DatabaseStore;
 import io.idempotent.internal.protocol.store.InPlaceClaims;
-import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
 import io.idempotent.internal.protocol.store.KeyHint;
 import io.idempotent.internal.protocol.store.RecordWatch;
-import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
-import io.idempotent.internal.protocol.store.RecordWatch.Sighting;
+import io.idempotent.internal.protocol.store.Sighting;
+import io.idempotent.internal.protocol.store.Sighting.OldRow;
+import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.internal.protocol.store.TransactionGuard;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
@@ -150,7 +150,7 @@ public final class StagedDatabase extends StagedStore implements DatabaseStore, 
     // The following methods serve batches, whose tests use real databases.
 
     @Override
-    public List<Acquisition> claimAll(List<Reservation> batch, Completion presumed, InPlaceClaims.SnapshotRule rule) {
+    public List<Acquisition> claimAll(List<Reservation> batch, Completion presumed, SnapshotRule rule) {
         throw new UnsupportedOperationException();
     }
 

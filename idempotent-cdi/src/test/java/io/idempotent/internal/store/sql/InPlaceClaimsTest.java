@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 import io.idempotent.internal.protocol.store.InPlaceClaims;
-import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
+import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.internal.store.sql.Row.FencingToken;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;

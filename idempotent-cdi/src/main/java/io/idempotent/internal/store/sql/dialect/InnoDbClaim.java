@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
-import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
+import io.idempotent.internal.protocol.store.Sighting.OldRow;
+import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.internal.store.sql.Claim;
 import io.idempotent.internal.store.sql.ClaimedRow;
 import io.idempotent.internal.store.sql.Dialect;

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
-import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
-import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
 import io.idempotent.internal.protocol.store.Replies;
+import io.idempotent.internal.protocol.store.Sighting.OldRow;
+import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.internal.store.sql.Claim;
 import io.idempotent.internal.store.sql.ClaimedRow;
 import io.idempotent.internal.store.sql.Row;

@@ -6,9 +6,9 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-import io.idempotent.internal.protocol.store.InPlaceClaims.SnapshotRule;
-import io.idempotent.internal.protocol.store.RecordWatch.OldRow;
 import io.idempotent.internal.protocol.store.Replies;
+import io.idempotent.internal.protocol.store.Sighting.OldRow;
+import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.internal.protocol.store.StaleSnapshotException;
 import io.idempotent.internal.store.sql.Claim;
 import io.idempotent.internal.store.sql.ClaimedRow;
