@@ -251,15 +251,17 @@ class SettingsFaultsTest {
     void redisFileThatIsNotThereOrMakesNoSense(@TempDir Path folder) throws IOException {
         Path missing = folder.resolve("missing.yaml");
         assertThat(Refusal.of(Map.of("idempotent.redis.config-file", missing.toString()), Idle.class))
-                .containsExactly("IDEMPOTENT-203 idempotent.redis: the file of idempotent.redis.config-file cannot be"
-                        + " read: java.nio.file.NoSuchFileException: " + missing);
+                .singleElement()
+                .asString()
+                .startsWith("IDEMPOTENT-203 idempotent.redis: the file " + missing)
+                .contains("does not exist");
 
         Path nonsense = Files.writeString(folder.resolve("nonsense.yaml"), "password: secret\n\tsingle: [");
         assertThat(Refusal.of(Map.of("idempotent.redis.config-file", nonsense.toString()), Idle.class))
                 .singleElement()
                 .asString()
-                .startsWith("IDEMPOTENT-203 idempotent.redis: The Redisson YAML of idempotent.redis.config-file cannot"
-                        + " be read: ")
+                .startsWith("IDEMPOTENT-203 idempotent.redis: the file " + nonsense)
+                .contains("line 2")
                 .doesNotContain("secret");
     }
 
