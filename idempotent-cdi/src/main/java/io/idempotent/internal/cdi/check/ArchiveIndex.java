@@ -25,7 +25,7 @@ import io.idempotent.internal.support.settings.Problem;
  * @param usedClasses those of the annotated classes that another class has as the type of a field or variable
  * @param inDescriptors the names that occur in batch job definitions and deployment descriptors
  * @param webModules the paths of the WARs inside the EAR
- * @param warnings a warning for each archive that could not be read to its end
+ * @param warnings a warning for each archive or descriptor that could not be read to its end
  */
 record ArchiveIndex(
         List<String> annotatedClasses,

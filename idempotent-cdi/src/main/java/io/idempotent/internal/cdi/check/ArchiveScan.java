@@ -4,7 +4,6 @@ package io.idempotent.internal.cdi.check;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -15,12 +14,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.xml.stream.XMLStreamException;
 
 import io.idempotent.Idempotent;
 import io.idempotent.internal.support.platform.ArchiveFiles;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.types.ClassOutline;
+import io.idempotent.internal.support.types.XmlElement;
 
 /**
  * Reads an application's class files and deployment descriptors in one pass, and makes an {@link ArchiveIndex} of them.
@@ -50,7 +51,8 @@ final class ArchiveScan {
 
     private static final Pattern DESCRIPTOR =
             Pattern.compile(".*-INF/(batch-jobs/.*|batch|web|web-fragment|ejb-jar)\\.xml");
-    private static final Pattern XML_COMMENT = Pattern.compile("(?s)<!--.*?-->");
+
+    /** Matches a class name in a value, which can also be an expression with a default. */
     private static final Pattern QUALIFIED_NAME = Pattern.compile("[\\p{javaJavaIdentifierPart}.]+");
 
     private final ClassOutline.Reader outlines = new ClassOutline.Reader();
@@ -78,11 +80,7 @@ final class ArchiveScan {
         try {
             new ArchiveFiles(ArchiveScan::isWanted, this::add).read(root);
         } catch (IOException | RuntimeException unreadable) {
-            warnings.add(new Problem(
-                    Message.UNSEARCHABLE_ARCHIVE,
-                    root,
-                    "cannot be searched for @Idempotent methods that are not intercepted (" + unreadable
-                            + "); make sure that the startup summary counts all of your operations"));
+            warnOfUnreadable(root, unreadable);
         }
     }
 
@@ -109,11 +107,29 @@ final class ArchiveScan {
         if (path.endsWith(".class")) {
             outlines.read(content).ifPresent(outline -> classes.put(outline.name(), outline));
         } else {
-            String xml = XML_COMMENT
-                    .matcher(new String(content.readAllBytes(), StandardCharsets.UTF_8))
-                    .replaceAll("");
-            QUALIFIED_NAME.matcher(xml).results().forEach(name -> inDescriptors.add(name.group()));
+            addDescriptor(path, content.readAllBytes());
         }
+    }
+
+    private void addDescriptor(String path, byte[] content) {
+        try {
+            XmlElement.parse(content)
+                    .descendants()
+                    .flatMap(
+                            element -> Stream.concat(Stream.of(element.text()), element.attributes().values().stream()))
+                    .flatMap(value -> QUALIFIED_NAME.matcher(value).results())
+                    .forEach(name -> inDescriptors.add(name.group()));
+        } catch (XMLStreamException unreadable) {
+            warnOfUnreadable(path, unreadable);
+        }
+    }
+
+    private void warnOfUnreadable(String place, Exception cause) {
+        warnings.add(new Problem(
+                Message.UNSEARCHABLE_ARCHIVE,
+                place,
+                "cannot be searched for @Idempotent methods that are not intercepted (" + cause
+                        + "); make sure that the startup summary counts all of your operations"));
     }
 
     private Set<String> findAnnotatedClasses() {

@@ -16,10 +16,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.xml.stream.XMLInputFactory;
-import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
+
+import io.idempotent.internal.support.types.XmlElement;
 
 /**
  * The application exceptions that an EJB module declares in its {@code ejb-jar.xml}. No API offers that file, so it is
@@ -103,34 +102,24 @@ public record EjbDescriptor(Map<String, ApplicationException> applicationExcepti
         // A cached archive would stay open after undeployment.
         file.setUseCaches(false);
         try (InputStream content = file.getInputStream()) {
-            return Optional.of(new EjbDescriptor(parse(content), Optional.empty()));
+            XmlElement descriptor = XmlElement.parse(content.readAllBytes());
+            return Optional.of(new EjbDescriptor(findDeclarations(descriptor), Optional.empty()));
         } catch (FileNotFoundException | NoSuchFileException absent) {
             return Optional.empty();
         }
     }
 
-    private static Map<String, ApplicationException> parse(InputStream content) throws XMLStreamException {
-        XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
-        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-        factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
-        XMLStreamReader xml = factory.createXMLStreamReader(content);
+    private static Map<String, ApplicationException> findDeclarations(XmlElement descriptor) {
         Map<String, ApplicationException> declared = new HashMap<>();
-        while (xml.hasNext()) {
-            if (xml.next() == XMLStreamConstants.START_ELEMENT
-                    && xml.getLocalName().equals("application-exception")) {
-                Map<String, String> children = new HashMap<>();
-                while (xml.nextTag() == XMLStreamConstants.START_ELEMENT) {
-                    children.put(xml.getLocalName(), xml.getElementText().strip());
-                }
-                declared.put(
-                        children.getOrDefault("exception-class", ""),
-                        new ApplicationException(flag(children, "rollback"), flag(children, "inherited")));
-            }
-        }
+        descriptor
+                .descendants("application-exception")
+                .forEach(element -> declared.put(
+                        element.texts("exception-class").findFirst().orElse(""),
+                        new ApplicationException(flag(element, "rollback"), flag(element, "inherited"))));
         return Map.copyOf(declared);
     }
 
-    private static Optional<Boolean> flag(Map<String, String> children, String name) {
-        return Optional.ofNullable(children.get(name)).map(Boolean::valueOf);
+    private static Optional<Boolean> flag(XmlElement declaration, String name) {
+        return declaration.texts(name).findFirst().map(Boolean::valueOf);
     }
 }

@@ -4,14 +4,15 @@ package io.idempotent.internal.support.platform;
 
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
+import io.idempotent.internal.support.types.XmlElement;
 import org.eclipse.microprofile.config.Config;
 
 /**
@@ -34,13 +35,13 @@ public final class MultiTenantJpa {
     private static final List<String> ANNOTATIONS =
             List.of(TENANT_ID, "org.eclipse.persistence.annotations.Multitenant");
 
-    private static final Pattern XML_COMMENT = Pattern.compile("(?s)<!--.*?-->");
-
-    /** Matches a multi-tenancy property in {@code persistence.xml}, or a multi-tenancy element in a mapping file. */
-    private static final Pattern IN_XML =
-            Pattern.compile("hibernate\\.(tenant_identifier_resolver|multi_tenant_connection_provider)"
-                    + "|hibernate\\.multi_tenant\\.\\w+|eclipselink\\.(tenant-id|multitenant\\.[\\w-]+)"
-                    + "|(?<=<)(multitenant|tenant-id)(?=[\\s/>])(?![^>]*enabled=.false)");
+    /** The beginnings of the names of the multi-tenancy properties in {@code persistence.xml}. */
+    private static final List<String> PROPERTIES = List.of(
+            "hibernate.tenant_identifier_resolver",
+            "hibernate.multi_tenant_connection_provider",
+            "hibernate.multi_tenant.",
+            "eclipselink.tenant-id",
+            "eclipselink.multitenant.");
 
     private MultiTenantJpa() {}
 
@@ -61,7 +62,9 @@ public final class MultiTenantJpa {
     public static Optional<String> sign(Config config, Stream<Type> beanTypes, ClassLoader application) {
         return findInSettings(config)
                 .or(() -> findInBeans(beanTypes))
-                .or(() -> PersistenceUnitFiles.find(application, MultiTenantJpa::findInFile));
+                .or(() -> new PersistenceUnitFiles(
+                                application, MultiTenantJpa::findInClassFile, MultiTenantJpa::findInXml)
+                        .findFirst());
     }
 
     private static Optional<String> findInSettings(Config config) {
@@ -82,20 +85,21 @@ public final class MultiTenantJpa {
                 .findFirst();
     }
 
-    private static Optional<String> findInFile(String name, String content) {
-        Optional<String> sign = name.endsWith(".class") ? findInClassFile(content) : findInXml(content);
-        return sign.map(found -> found + " in " + name);
-    }
-
-    private static Optional<String> findInClassFile(String content) {
+    private static Optional<String> findInClassFile(byte[] file) {
+        String content = new String(file, StandardCharsets.ISO_8859_1);
         return ANNOTATIONS.stream()
                 .filter(annotation -> content.contains("L" + annotation.replace('.', '/') + ";"))
                 .map(annotation -> "@" + annotation)
                 .findFirst();
     }
 
-    private static Optional<String> findInXml(String content) {
-        String withoutComments = XML_COMMENT.matcher(content).replaceAll("");
-        return IN_XML.matcher(withoutComments).results().map(MatchResult::group).findFirst();
+    private static Optional<String> findInXml(XmlElement file) {
+        Stream<String> properties = file.descendants("property")
+                .flatMap(property -> property.attribute("name").stream())
+                .filter(name -> PROPERTIES.stream().anyMatch(name::startsWith));
+        Stream<String> mappings = file.descendants("multitenant", "tenant-id")
+                .filter(mapping -> !mapping.attribute("enabled").equals(Optional.of("false")))
+                .map(XmlElement::name);
+        return Stream.concat(properties, mappings).findFirst();
     }
 }

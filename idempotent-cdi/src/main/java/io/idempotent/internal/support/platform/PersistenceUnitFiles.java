@@ -5,14 +5,18 @@ package io.idempotent.internal.support.platform;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import javax.xml.stream.XMLStreamException;
+
+import io.idempotent.internal.support.settings.Message;
+import io.idempotent.internal.support.settings.Problem;
+import io.idempotent.internal.support.settings.Warnings;
+import io.idempotent.internal.support.types.XmlElement;
 
 /**
  * Searches the class files and XML files of an application's persistence units. It covers the files that a
@@ -24,52 +28,41 @@ import java.util.stream.Stream;
 final class PersistenceUnitFiles {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
     private static final String DESCRIPTOR = "META-INF/persistence.xml";
-    private static final Pattern LISTED = Pattern.compile("<(class|mapping-file)>\\s*([^<\\s]+)\\s*<");
 
     private final ClassLoader application;
-    private final BiFunction<String, String, Optional<String>> search;
+    private final Function<byte[], Optional<String>> inClassFile;
+    private final Function<XmlElement, Optional<String>> inXml;
 
-    private PersistenceUnitFiles(ClassLoader application, BiFunction<String, String, Optional<String>> search) {
+    /** Creates a search that applies one function to each class file, and the other to each XML document. */
+    PersistenceUnitFiles(
+            ClassLoader application,
+            Function<byte[], Optional<String>> inClassFile,
+            Function<XmlElement, Optional<String>> inXml) {
         this.application = application;
-        this.search = search;
+        this.inClassFile = inClassFile;
+        this.inXml = inXml;
     }
 
-    /**
-     * Returns the first result that {@code search} finds in a file of any persistence unit. Units that cannot be read
-     * are skipped.
-     *
-     * @param search receives the name of a file and its content, decoded as ISO 8859-1
-     */
-    static Optional<String> find(ClassLoader application, BiFunction<String, String, Optional<String>> search) {
-        PersistenceUnitFiles files = new PersistenceUnitFiles(application, search);
+    /** Returns the first result in a file of any persistence unit, with that file's name. It skips unreadable files. */
+    Optional<String> findFirst() {
         return application
                 .resources(DESCRIPTOR)
-                .flatMap(descriptor -> files.searchUnit(descriptor).stream())
+                .flatMap(descriptor -> parse(descriptor).flatMap(xml -> searchUnit(descriptor, xml)).stream())
                 .findFirst();
     }
 
-    /** Returns the content of each readable {@code persistence.xml} of the module. */
-    static Stream<String> descriptors(ClassLoader module) {
-        return module.resources(DESCRIPTOR).flatMap(descriptor -> {
-            try {
-                return Stream.of(read(descriptor));
-            } catch (IOException unreadable) {
-                LOG.log(System.Logger.Level.DEBUG, "A persistence unit could not be read: " + descriptor, unreadable);
-                return Stream.empty();
-            }
-        });
+    /** Returns each {@code persistence.xml} of the module, or an empty value for one that cannot be read. */
+    static Stream<Optional<XmlElement>> descriptors(ClassLoader module) {
+        return module.resources(DESCRIPTOR).map(PersistenceUnitFiles::parse);
     }
 
-    private Optional<String> searchUnit(URL descriptor) {
+    private Optional<String> searchUnit(URL descriptor, XmlElement xml) {
         try {
-            String xml = read(descriptor);
-            Optional<String> found = search.apply(DESCRIPTOR, xml);
-            for (Matcher listed = LISTED.matcher(xml); found.isEmpty() && listed.find(); ) {
-                String name = listed.group(1).equals("class")
-                        ? listed.group(2).replace('.', '/') + ".class"
-                        : listed.group(2);
+            Optional<String> found = inXml.apply(xml).map(result -> result + " in " + DESCRIPTOR);
+            for (Iterator<String> listed = listFiles(xml).iterator(); found.isEmpty() && listed.hasNext(); ) {
+                String name = listed.next();
                 URL file = application.getResource(name);
-                found = file == null ? Optional.empty() : search.apply(name, read(file));
+                found = file == null ? Optional.empty() : search(name, read(file));
             }
             return found.isPresent() ? found : searchBeside(descriptor);
         } catch (IOException | RuntimeException unreadable) {
@@ -78,14 +71,18 @@ final class PersistenceUnitFiles {
         }
     }
 
+    private static Stream<String> listFiles(XmlElement descriptor) {
+        return Stream.concat(
+                descriptor.texts("mapping-file"),
+                descriptor.texts("class").map(name -> name.replace('.', '/') + ".class"));
+    }
+
     private Optional<String> searchBeside(URL descriptor) throws IOException {
         String url = descriptor.toExternalForm();
         List<String> found = new ArrayList<>();
         new ArchiveFiles(
                         name -> found.isEmpty() && isOfUnit(name),
-                        (name, content) -> search.apply(
-                                        name, new String(content.readAllBytes(), StandardCharsets.ISO_8859_1))
-                                .ifPresent(found::add))
+                        (name, content) -> search(name, content.readAllBytes()).ifPresent(found::add))
                 .read(url.substring(0, url.length() - DESCRIPTOR.length()));
         return found.stream().findFirst();
     }
@@ -94,9 +91,37 @@ final class PersistenceUnitFiles {
         return name.endsWith(".class") || (name.startsWith("META-INF/") && name.endsWith("orm.xml"));
     }
 
-    private static String read(URL file) throws IOException {
+    private Optional<String> search(String name, byte[] content) {
+        try {
+            Optional<String> found =
+                    name.endsWith(".class") ? inClassFile.apply(content) : inXml.apply(XmlElement.parse(content));
+            return found.map(result -> result + " in " + name);
+        } catch (XMLStreamException unreadable) {
+            warn(name, unreadable);
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<XmlElement> parse(URL descriptor) {
+        try {
+            return Optional.of(XmlElement.parse(read(descriptor)));
+        } catch (IOException | XMLStreamException unreadable) {
+            warn(descriptor.toExternalForm(), unreadable);
+            return Optional.empty();
+        }
+    }
+
+    private static void warn(String file, Exception cause) {
+        Warnings.log(new Problem(
+                Message.UNSEARCHABLE_ARCHIVE,
+                file,
+                "cannot be read (" + cause + "), so the datasource and the tenants of its persistence unit are not"
+                        + " checked; correct the file"));
+    }
+
+    private static byte[] read(URL file) throws IOException {
         try (InputStream content = file.openStream()) {
-            return new String(content.readAllBytes(), StandardCharsets.ISO_8859_1);
+            return content.readAllBytes();
         }
     }
 }

@@ -4,41 +4,45 @@ package io.idempotent.internal.support.platform;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
+import io.idempotent.internal.support.types.XmlElement;
 import org.eclipse.microprofile.config.Config;
 
 /**
  * Finds the datasources that an application's persistence units use, in {@code persistence.xml} or in the Quarkus
  * settings.
  *
- * <p>Products: WildFly 39, Quarkus 3.33. Tests: {@code StartupReportTest}, {@code WildFlyIT.secondDatasource}.
+ * <p>Products: WildFly 39, Quarkus 3.33. Tests: {@code PersistenceUnitsTest}, {@code WildFlyIT.secondDatasource}.
  */
 public final class PersistenceUnits {
     /** The JNDI name of the datasource that a persistence unit uses if it names none. */
     public static final String DEFAULT_DATASOURCE = "java:comp/DefaultDataSource";
 
-    private static final Pattern UNIT = Pattern.compile("(?s)<persistence-unit\\b(?:[^>]*/>|.*?</persistence-unit>)");
-    private static final Pattern DATASOURCE = Pattern.compile("<(?:non-)?jta-data-source>\\s*([^<\\s]+)");
-    private static final Pattern OWN_CONNECTIONS =
-            Pattern.compile("RESOURCE_LOCAL|connection[._](provider|datasource|url)|jdbc\\.url|jtaDataSource");
+    /** The parts of the property names with which the providers get connections without a datasource element. */
+    private static final List<String> CONNECTION_PROPERTIES = List.of(
+            "connection.provider",
+            "connection_provider",
+            "connection.datasource",
+            "connection.url",
+            "jdbc.url",
+            "jtaDataSource");
+
     private static final Pattern QUARKUS_SETTING = Pattern.compile("quarkus\\.hibernate-orm\\.(.+\\.)?datasource");
 
     private PersistenceUnits() {}
 
     /**
      * Returns the datasource names of the persistence units, in the form that {@code idempotent.datasource} accepts.
-     * The list is empty if any unit gets its connections in another way, for example from a JDBC URL.
+     * The list is empty if any unit gets its connections in another way, for example from a JDBC URL, or if a
+     * descriptor cannot be read.
      */
     public static List<String> datasources(List<ClassLoader> modules, Config config) {
         List<Optional<String>> declared = modules.stream()
                 .flatMap(PersistenceUnitFiles::descriptors)
-                .flatMap(xml ->
-                        UNIT.matcher(xml.replaceAll("(?s)<!--.*?-->", "")).results())
-                .map(unit -> datasource(unit.group()))
+                .flatMap(PersistenceUnits::datasources)
                 .toList();
         return declared.contains(Optional.empty())
                 ? List.of()
@@ -47,12 +51,27 @@ public final class PersistenceUnits {
                         .toList();
     }
 
-    private static Optional<String> datasource(String unit) {
-        Matcher named = DATASOURCE.matcher(unit);
-        if (named.find()) {
-            return Optional.of(named.group(1)).filter(name -> !name.contains("${"));
+    private static Stream<Optional<String>> datasources(Optional<XmlElement> descriptor) {
+        return descriptor
+                .map(readable -> readable.descendants("persistence-unit").map(PersistenceUnits::datasource))
+                .orElseGet(() -> Stream.of(Optional.empty()));
+    }
+
+    private static Optional<String> datasource(XmlElement unit) {
+        Optional<String> named =
+                unit.texts("jta-data-source", "non-jta-data-source").findFirst();
+        if (named.isPresent()) {
+            return named.filter(name -> !name.contains("${"));
         }
-        return OWN_CONNECTIONS.matcher(unit).find() ? Optional.empty() : Optional.of(DEFAULT_DATASOURCE);
+        return hasOwnConnections(unit) ? Optional.empty() : Optional.of(DEFAULT_DATASOURCE);
+    }
+
+    private static boolean hasOwnConnections(XmlElement unit) {
+        return unit.attribute("transaction-type").equals(Optional.of("RESOURCE_LOCAL"))
+                || unit.descendants("property")
+                        .flatMap(property -> property.attributes().values().stream())
+                        .anyMatch(text -> text.equals("RESOURCE_LOCAL")
+                                || CONNECTION_PROPERTIES.stream().anyMatch(text::contains));
     }
 
     private static Stream<String> ofQuarkus(Config config) {

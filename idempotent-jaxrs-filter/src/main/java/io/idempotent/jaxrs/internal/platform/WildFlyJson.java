@@ -5,7 +5,7 @@ package io.idempotent.jaxrs.internal.platform;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.annotation.Annotation;
-import java.nio.charset.StandardCharsets;
+import javax.xml.stream.XMLStreamException;
 
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.inject.spi.CDI;
@@ -16,6 +16,7 @@ import jakarta.ws.rs.ext.Providers;
 
 import io.idempotent.internal.bridge.BorrowedBean;
 import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.bridge.WebXml;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.jaxrs.internal.log.Warnings;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -71,12 +72,15 @@ public final class WildFlyJson {
         request.activate();
         try (InputStream webXml =
                 CDI.current().select(ServletContext.class).get().getResourceAsStream("/WEB-INF/web.xml")) {
-            return webXml != null
-                    && new String(webXml.readAllBytes(), StandardCharsets.UTF_8)
-                            .replaceAll("(?s)<!--.*?-->", "")
-                            .contains(PARAMETER);
-        } catch (IOException | RuntimeException unreadable) {
+            return webXml != null && WebXml.hasContextParameter(webXml.readAllBytes(), PARAMETER);
+        } catch (IOException | XMLStreamException | RuntimeException unreadable) {
             // A check that cannot read the descriptor must neither fail deployment nor stay silent.
+            Warnings.log(
+                    Message.UNSEARCHABLE_ARCHIVE.id(),
+                    "WEB-INF/web.xml",
+                    "cannot be searched for " + PARAMETER + " (" + unreadable + "); make sure that it has that"
+                            + " context-param",
+                    null);
             return false;
         } finally {
             request.deactivate();
