@@ -158,7 +158,8 @@ class OrdinaryBeansTest {
     @Test
     void messageDrivenBean_isCheckedLikeASessionBean() {
         String problem = "#onMessage(Message): key \"#message.JMSMessageID\" takes \"#message.JMSMessageID\" for plain"
-                + " text, the same for every call: write \"#{message.JMSMessageID}\", or"
+                + " text, the same for every call: name the message property in which the sender puts the event's id,"
+                + " as in #{message['eventId']}, or use #{message.JMSMessageID} to deduplicate only redeliveries, or"
                 + " #{'#message.JMSMessageID'} where that text is meant";
         assertThat(Refusal.of(Refusal.MEMORY, Consumer.class))
                 .containsExactly("IDEMPOTENT-161 " + PLACE + "Consumer" + problem);

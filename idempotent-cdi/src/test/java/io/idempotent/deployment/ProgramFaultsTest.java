@@ -222,19 +222,22 @@ class ProgramFaultsTest {
     void keysInTheWordsOfOtherLibraries() {
         assertThat(of(KeysOfOtherLibraries.class))
                 .containsExactlyInAnyOrder(
-                        plainText("spring(String)", "#order", "#{order}"),
-                        plainText("name(String)", "order", "#{order}"),
-                        plainText("path(String)", "{order}", "#{order}"),
-                        plainText("call(String)", "#order.length()", "#{order}"),
-                        plainText("half(String, String)", "notifyId", "#{notifyId}"));
+                        plainText("spring(String)", "#order", "write \"#{order}\""),
+                        plainText("name(String)", "order", "write \"#{order}\""),
+                        plainText("path(String)", "{order}", "write \"#{order}\""),
+                        plainText("call(String)", "#order.length()", "write \"#{order}\""),
+                        plainText(
+                                "half(String, String)",
+                                "notifyId",
+                                "list all the values that together identify a call, out of #{channel}, #{notifyId}"));
     }
 
-    private static String plainText(String method, String key, String right) {
+    private static String plainText(String method, String key, String advice) {
         return problem(
                 161,
                 "KeysOfOtherLibraries#" + method,
-                "key \"" + key + "\" takes \"" + key + "\" for plain text, the same for every call: write \"" + right
-                        + "\", or #{'" + key + "'} where that text is meant");
+                "key \"" + key + "\" takes \"" + key + "\" for plain text, the same for every call: " + advice
+                        + ", or #{'" + key + "'} where that text is meant");
     }
 
     @Test

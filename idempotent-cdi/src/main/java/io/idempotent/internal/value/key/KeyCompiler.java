@@ -70,12 +70,12 @@ public final class KeyCompiler {
     private final String place;
     private final Map<String, Type> parameters = new LinkedHashMap<>();
     private final boolean hasParameterNames;
-    private final Suggestions suggestions;
+    private final ForgottenBraces forgottenBraces;
     private final Advice advice;
 
     /**
-     * The property paths that the key reads, or would read if its expressions had no errors. An error message about
-     * the payload suggests properties to compare, and leaves these out because they are in the key already.
+     * The property paths that the key reads. An error message about the payload lists properties to compare, and leaves
+     * these out because they are in the key already.
      */
     private final Set<String> keyPaths = new HashSet<>();
 
@@ -95,8 +95,8 @@ public final class KeyCompiler {
             parameters.put(parameter.getName(), DeclaredTypes.resolved(parameter.getParameterizedType(), beanClass));
         }
         hasParameterNames = Arrays.stream(method.getParameters()).allMatch(Parameter::isNamePresent);
-        suggestions = new Suggestions(hasParameterNames ? parameters : Map.of());
-        advice = new Advice(suggestions);
+        forgottenBraces = new ForgottenBraces(parameters, hasParameterNames);
+        advice = new Advice(hasParameterNames ? parameters : Map.of());
     }
 
     /** Returns the errors and warnings that compilation has found, each with its location and its remedy. */
@@ -129,14 +129,13 @@ public final class KeyCompiler {
             reportProblem(
                     Message.CONSTANT_KEY,
                     "the key is the same for every call, so that only the first one would ever run: "
-                            + (parameters.isEmpty() ? "" : remedy("", true) + ", or ")
+                            + (parameters.isEmpty() ? "" : remedy(true) + ", or ")
                             + (isScheduled() ? periodRemedy() + ", or " : "")
                             + "set whenSucceeded = RUN_AGAIN to prevent only concurrent runs, or includePrincipal ="
                             + " true to let each caller run it once");
         }
         if (!problems.isEmpty()) {
-            keyPaths.addAll(advice.keyPaths(""));
-            key.forEach(text -> keyPaths.addAll(advice.keyPaths(text)));
+            advice.onlyKeyPath().ifPresent(keyPaths::add);
         }
         return new KeyTemplate(
                 parts,
@@ -207,28 +206,29 @@ public final class KeyCompiler {
         return parameters.isEmpty()
                 ? "add a parameter that identifies the call, and mark it with @IdempotencyKey"
                 : hasParameterNames
-                        ? remedy("", true) + (advice.keyPaths("").isEmpty() ? "; put them" : "") + " in 'key', or "
-                                + mark
+                        ? remedy(true) + (advice.onlyKeyPath().isEmpty() ? "; put them" : "") + " in 'key', or " + mark
                         : mark;
     }
 
-    private String remedy(String text, boolean isKey) {
-        return remedy(text, isKey, PartOptions.NONE);
+    private String remedy(boolean isKey) {
+        return remedy("", isKey, PartOptions.NONE);
     }
 
     /**
-     * Returns the advice that an error message gives for fixing a wrong key or payload expression. A proposed key
+     * Returns the advice that an error message gives for fixing a wrong key or payload expression. A listed key
      * expression retains the user's options, such as {@code text(...)}, because it would produce a different key
      * without them.
+     *
+     * @param path the property path of the wrong expression; empty if the mistake is not inside an expression
      */
-    private String remedy(String text, boolean isKey, PartOptions options) {
+    private String remedy(String path, boolean isKey, PartOptions options) {
         if (parameters.isEmpty()) {
             return "the method has no parameters, so add one that identifies the call";
         }
         if (!hasParameterNames) {
             return isKey ? "mark parameters with @IdempotencyKey" : "compile with -parameters, and write #{...}";
         }
-        return isKey ? advice.forKey(text, options) : advice.forPayload(text, keyPaths);
+        return isKey ? advice.forKey(path, options) : advice.forPayload(keyPaths);
     }
 
     private List<Argument> compileMarked() {
@@ -266,16 +266,10 @@ public final class KeyCompiler {
         } catch (UnusableValueException wrong) {
             reportProblem(
                     Message.INVALID_EXPRESSION,
-                    label + " " + wrong.getMessage() + remedyForMark(type, text == null ? "" : text, options));
+                    label + " " + wrong.getMessage()
+                            + "; list all the properties that together identify a call in @IdempotencyKey({...})");
             return new Argument(index, PropertyPath.none(), type, true, options, label);
         }
-    }
-
-    private static String remedyForMark(Type type, String text, PartOptions options) {
-        List<String> paths = new Advice(new Suggestions(Map.of("_", type))).keyPaths("_ " + text);
-        return paths.size() == 1 && paths.get(0).startsWith("_.")
-                ? "; write @IdempotencyKey(\"" + options.around(paths.get(0).substring(2)) + "\")"
-                : "; list all the properties that together identify a call in @IdempotencyKey({...})";
     }
 
     /**
@@ -308,14 +302,14 @@ public final class KeyCompiler {
 
     private static List<String> wordsOfPath(String expression) {
         Declared declared = PartOptions.NONE.parse(expression.strip());
-        return Suggestions.words(declared.path());
+        return ForgottenBraces.words(declared.path());
     }
 
     private List<Part> compileParts(String member, String text, List<String> read) {
         String place = member + " \"" + text + "\" ";
         boolean isKey = member.equals("key");
         if (text.isBlank()) {
-            reportProblem(Message.INVALID_EXPRESSION, place + "is blank: remove it, or " + remedy("", isKey));
+            reportProblem(Message.INVALID_EXPRESSION, place + "is blank: remove it, or " + remedy(isKey));
             return List.of();
         }
         List<Part> parts = new ArrayList<>();
@@ -331,7 +325,7 @@ public final class KeyCompiler {
         if (!isKey && !readsArguments(List.of(parts)) && problems.isEmpty()) {
             reportProblem(
                     Message.PLAIN_TEXT_EXPRESSION,
-                    place + "is the same for every call, so that it compares nothing: " + remedy(text, false));
+                    place + "is the same for every call, so that it compares nothing: " + remedy(false));
         }
         return parts;
     }
@@ -349,9 +343,7 @@ public final class KeyCompiler {
         Declared declared = PartOptions.NONE.parse(content);
         boolean hasOptions = !declared.options().equals(PartOptions.NONE);
         if (hasOptions && !isKey) {
-            reportProblem(
-                    Message.INVALID_EXPRESSION,
-                    place + "has an option that only a key takes; " + remedy(declared.path(), false));
+            reportProblem(Message.INVALID_EXPRESSION, place + "has an option that only a key takes; " + remedy(false));
             return constant("");
         }
         try {
@@ -375,12 +367,11 @@ public final class KeyCompiler {
             }
             return argument;
         } catch (UnusableValueException wrong) {
-            // The proposed fix may replace only one expression of a longer template. The message then names that
-            // expression, so that the user does not replace the whole template.
-            String remedy = hasOptions
-                    ? (text.equals(expression.group()) ? "" : "in place of " + expression.group() + ", ")
-                            + remedy(declared.path(), isKey, declared.options())
-                    : remedy(text, isKey);
+            // The options belong to one expression of a longer template. The message then names that expression, so
+            // that the user does not replace the whole template.
+            String remedy =
+                    (hasOptions && !text.equals(expression.group()) ? "in place of " + expression.group() + ", " : "")
+                            + remedy(declared.path(), isKey, declared.options());
             reportProblem(
                     Message.INVALID_EXPRESSION,
                     place
@@ -431,69 +422,15 @@ public final class KeyCompiler {
                         .region(start, end)
                         .useTransparentBounds(true)
                         .matches();
-        if (!hasPlainSyntax || seemsToNameValue(plain, isAlone, read)) {
+        if (!hasPlainSyntax || forgottenBraces.seemsToNameValue(plain, isAlone, read)) {
             char quote = plain.indexOf('\'') < 0 ? '\'' : '"';
             reportProblem(
                     Message.PLAIN_TEXT_EXPRESSION,
-                    place + "takes \"" + plain + "\" for plain text, the same for every call: " + remedy(text, isKey)
+                    place + "takes \"" + plain + "\" for plain text, the same for every call: " + remedy(isKey)
                             + (plain.indexOf(quote) < 0
                                     ? ", or #{" + quote + plain + quote + "} where that text is meant"
                                     : ""));
         }
         return Optional.of(constant(plain));
-    }
-
-    /** Returns whether a template's plain text looks like a parameter or a property whose braces were forgotten. */
-    private boolean seemsToNameValue(String plain, boolean isAlone, List<String> read) {
-        return Suggestions.words(plain).stream().anyMatch(word -> mayMean(word, isAlone, read))
-                || parameters.keySet().stream().anyMatch(name -> isPath(plain, name))
-                || (isAlone && namesAny(plain));
-    }
-
-    /**
-     * Returns whether the user probably meant a word in a template's plain text as a reference to a parameter, and
-     * forgot to write it as an expression. If the template also has an expression, a parameter's name may be just a
-     * label, like the first word of <code>order-#{order.number}</code>.
-     */
-    private boolean mayMean(String word, boolean isAlone, List<String> read) {
-        Optional<String> parameter = Suggestions.same(suggestions.parameters().keySet(), word)
-                .or(() -> Character.isDigit(word.charAt(0)) ? Optional.empty() : suggestions.byPosition(word));
-        if (parameter.isEmpty()) {
-            return false;
-        }
-        if (isAlone) {
-            return true;
-        }
-        boolean isLabel = Suggestions.same(read, parameter.get()).isPresent();
-        if (isLabel) {
-            return false;
-        }
-        Type type = suggestions.type(parameter.get());
-        // Up to release 1.5.0, an XML value could not be in a key, so a correct program can have its name as a label.
-        boolean isXml = XmlValues.isSingle(DeclaredTypes.raw(ValueObjects.unwrapType(type)));
-        return !isXml && (SupportedTypes.isScalar(type) || SupportedTypes.isOpenInterface(type));
-    }
-
-    private static boolean isPath(String text, String parameter) {
-        return Pattern.compile("(?i)\\b" + Pattern.quote(parameter) + "\\.\\p{L}")
-                .matcher(text)
-                .find();
-    }
-
-    /**
-     * Returns whether plain text resembles the name of a parameter or of one of its properties. That includes a typo,
-     * as in <code>nubmer</code>, and both names in one word, as in <code>orderNumber</code>.
-     */
-    private boolean namesAny(String text) {
-        String last = text.substring(text.lastIndexOf('.') + 1);
-        return Suggestions.matchesWithTypo(parameters.keySet(), text)
-                || parameters.entrySet().stream().anyMatch(parameter -> {
-                    Set<String> names = Properties.of(DeclaredTypes.raw(parameter.getValue()))
-                            .names();
-                    return Suggestions.matchesWithTypo(names, last)
-                            || names.stream()
-                                    .anyMatch(name -> Suggestions.same(List.of(parameter.getKey() + name), text)
-                                            .isPresent());
-                });
     }
 }

@@ -5,8 +5,10 @@
  * Turns a call's arguments into the digest that identifies its record, and the fingerprints of its payload.
  *
  * <p>At deployment, {@code KeyCompiler} compiles a method's expressions into a {@code KeyTemplate} of
- * {@code PropertyPath}s. {@code SupportedTypes} checks the declared types, and {@code Advice} and {@code Suggestions}
- * word the remedy for an error. At each call, {@code CallKeyReader} reads the arguments, and {@code CanonicalForms} and
+ * {@code PropertyPath}s. {@code SupportedTypes} checks the declared types, {@code ForgottenBraces} checks the plain
+ * text, and {@code Advice} words the remedy for an error.
+ *
+ * <p>At each call, {@code CallKeyReader} reads the arguments, and {@code CanonicalForms} and
  * {@code PayloadForms} convert them into {@code CanonicalValue}s. {@code DigestEncoder} and {@code FingerprintByName}
  * hash those values. {@code CollisionWarnings} warns if different calls could count as duplicates.
  *

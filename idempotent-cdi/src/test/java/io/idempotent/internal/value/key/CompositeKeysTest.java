@@ -122,7 +122,7 @@ class CompositeKeysTest {
         assertThat(KEYS.problems("message", "#{id['JMSMessageId']}"))
                 .singleElement()
                 .asString()
-                .endsWith("write \"#{id.JMSMessageID}\"");
+                .contains("use #{id.JMSMessageID}");
         assertThat(KEYS.problems("message", "#{id.order}"))
                 .singleElement()
                 .asString()
@@ -153,6 +153,6 @@ class CompositeKeysTest {
         assertThat(KEYS.problems("event", "{account}/{sequence}"))
                 .singleElement()
                 .asString()
-                .contains("write \"#{id.account}-#{id.sequence}\"");
+                .contains("out of #{id.account}, #{id.sequence}");
     }
 }

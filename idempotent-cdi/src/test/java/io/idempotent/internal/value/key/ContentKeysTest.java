@@ -268,7 +268,7 @@ class ContentKeysTest {
         assertThat(KEYS.problems("notice", "#{content(notise)}"))
                 .singleElement()
                 .asString()
-                .endsWith("write \"#{content(notice)}\"");
+                .endsWith("out of #{content(notice)}");
     }
 
     @Test

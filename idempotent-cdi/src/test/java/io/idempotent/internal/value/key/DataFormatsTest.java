@@ -176,7 +176,7 @@ class DataFormatsTest {
         assertThat(KEYS.problems("generated", "#{event.nmae}"))
                 .singleElement()
                 .asString()
-                .endsWith("write \"#{event.name}\"");
+                .contains("names 'nmae'", "#{event.name}");
         assertThat(KEYS.problems("avro", "#{event}"))
                 .singleElement()
                 .asString()

@@ -30,11 +30,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static io.idempotent.internal.value.key.Keys.readKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests which key expressions fail deployment, and that each message shows the correct expression. */
+/** Tests which key expressions fail deployment, and that each message lists the values that the method offers. */
 class KeyCompilerTest {
     private static final String CANDIDATES =
             "list all the values that together identify a call, out of #{order.amount}, #{order.customer},"
                     + " #{order.number} and those nested in the arguments";
+
+    private static final String IDS =
+            "list all the values that together identify a call, out of #{channel}, #{notifyId}";
 
     record Customer(String name, boolean active) {}
 
@@ -92,10 +95,10 @@ class KeyCompilerTest {
                 .toList();
     }
 
-    private static void assertRejected(List<Problem> problems, String text, String right) {
+    private static void assertRejected(List<Problem> problems, String text, String advice) {
         assertThat(problems)
                 .isNotEmpty()
-                .allSatisfy(problem -> assertThat(problem.text()).contains('"' + text + '"', "write \"" + right + '"'));
+                .allSatisfy(problem -> assertThat(problem.text()).contains('"' + text + '"', advice));
     }
 
     /** Users write these expressions if they know the syntax of another library, or if they guess. */
@@ -183,6 +186,8 @@ class KeyCompilerTest {
                 "order number",
                 "oder.number",
                 "nubmer",
+                "numbr",
+                "nummber",
                 "String.valueOf(order.number)",
                 "order[\"number\"]",
                 "args[0].number",
@@ -263,13 +268,11 @@ class KeyCompilerTest {
                 "\ufeff#{order.number}",
                 "#{order['number\u2019]}",
             })
-    void wrongSpelling_isRejected_andTheRightOneIsShown(String text) {
-        String right = "#{order.number}";
-        assertRejected(problems("one", List.of(text), List.of(), false), text, right);
-        assertRejected(problems("one", List.of(text), List.of(), true), text, right);
-        assertRejected(problems("one", List.of("#{order.amount}", text), List.of(), false), text, right);
-        assertRejected(problems("one", List.of("#{order.amount}"), List.of(text), false), text, right);
-        assertRejected(problems("one", List.of(right), List.of(text), false), text, "#{order}");
+    void wrongSpelling_isRejected_andTheValuesAreListed(String text) {
+        assertRejected(problems("one", List.of(text), List.of(), false), text, CANDIDATES);
+        assertRejected(problems("one", List.of(text), List.of(), true), text, CANDIDATES);
+        assertRejected(problems("one", List.of("#{order.amount}", text), List.of(), false), text, CANDIDATES);
+        assertRejected(problems("one", List.of("#{order.amount}"), List.of(text), false), text, "write \"#{order}\"");
     }
 
     @ParameterizedTest
@@ -312,18 +315,18 @@ class KeyCompilerTest {
                 .allSatisfy(problem ->
                         assertThat(problem.text()).contains(CANDIDATES).doesNotContain("write"));
         if (!text.equals("#{order}")) {
-            assertRejected(problems("one", List.of("#{order.number}"), List.of(text), false), text, "#{order}");
+            assertRejected(
+                    problems("one", List.of("#{order.number}"), List.of(text), false), text, "write \"#{order}\"");
         }
     }
 
     @Test
     void componentOutsideTheBraces_isRejected() {
-        assertRejected(
-                problems("one", List.of("#{order}.number"), List.of(), false), "#{order}.number", "#{order.number}");
+        assertRejected(problems("one", List.of("#{order}.number"), List.of(), false), "#{order}.number", CANDIDATES);
         assertRejected(
                 problems("one", List.of("#{order.customer}.name"), List.of(), false),
                 "#{order.customer}.name",
-                "#{order.customer.name}");
+                CANDIDATES);
     }
 
     /**
@@ -347,18 +350,15 @@ class KeyCompilerTest {
                 "#channel + notifyId",
             })
     void halfOfAnExpression_isRejected(String text) {
-        String right = "#{channel}-#{notifyId}";
-        assertRejected(problems("notification", List.of(text), List.of(), true), text, right);
-        assertRejected(problems("notification", List.of("#{channel}"), List.of(text), true), text, right);
+        assertRejected(problems("notification", List.of(text), List.of(), true), text, IDS);
+        assertRejected(
+                problems("notification", List.of("#{channel}"), List.of(text), true), text, "write \"#{notifyId}\"");
     }
 
     @Test
     void forgottenPart_isRejected() {
         for (String forgotten : List.of("notifyId", "notify-id", "NotifyId", "notify id", "#notifyId", "arg1")) {
-            assertRejected(
-                    problems("notification", List.of("#{channel}", forgotten), List.of(), true),
-                    forgotten,
-                    "#{notifyId}");
+            assertRejected(problems("notification", List.of("#{channel}", forgotten), List.of(), true), forgotten, IDS);
         }
     }
 
@@ -366,8 +366,8 @@ class KeyCompilerTest {
     void message_namesTheLiteral_andHowToQuoteIt() {
         assertThat(texts("notification", "#{channel}-notifyId"))
                 .containsExactly(
-                        "key \"#{channel}-notifyId\" takes \"-notifyId\" for plain text, the same for every call:"
-                                + " write \"#{channel}-#{notifyId}\", or #{'-notifyId'} where that text is meant");
+                        "key \"#{channel}-notifyId\" takes \"-notifyId\" for plain text, the same for every call:" + " "
+                                + IDS + ", or #{'-notifyId'} where that text is meant");
         assertThat(texts("notification", "#{channel}#{'-notifyId'}")).isEmpty();
     }
 
@@ -446,7 +446,7 @@ class KeyCompilerTest {
     void invalidPath_isDetectedFromDeclaredTypes() {
         assertThat(texts("one", "#{order.customer.nmae}"))
                 .containsExactly("key \"#{order.customer.nmae}\" names 'nmae', but " + Customer.class.getName()
-                        + " has active, name; write \"#{order.customer.name}\"");
+                        + " has active, name; " + CANDIDATES);
         assertThat(texts("one", "#{order.copies[0].nam}"))
                 .singleElement()
                 .asString()

@@ -222,19 +222,19 @@ class PropertyPathTest {
         compiler.compile(List.of(), List.of(), false);
 
         String label = "@IdempotencyKey(\"%s\") notification ";
+        String remedy = "; list all the properties that together identify a call in @IdempotencyKey({...})";
         String syntax =
                 "is not a property path; key expressions only read properties, without operators or method" + " calls";
         assertThat(compiler.problems())
                 .extracting(Problem::text)
                 .containsExactly(
                         label.formatted("notfyId") + "names 'notfyId', but " + Notification.class.getName()
-                                + " has customer, more, notifyId, others; write @IdempotencyKey(\"notifyId\")",
+                                + " has customer, more, notifyId, others" + remedy,
                         label.formatted("customer.nam") + "names 'nam', but " + Customer.class.getName()
-                                + " has card, name; write @IdempotencyKey(\"customer.name\")",
+                                + " has card, name" + remedy,
                         label.formatted("others.x.card.numbr") + "names 'numbr', but " + Bean.class.getName()
-                                + " has URL, failing, number, paid; write @IdempotencyKey(\"others.x.card.number\")",
-                        label.formatted("") + syntax
-                                + "; list all the properties that together identify a call in @IdempotencyKey({...})",
-                        label.formatted("customer..name") + syntax + "; write @IdempotencyKey(\"customer.name\")");
+                                + " has URL, failing, number, paid" + remedy,
+                        label.formatted("") + syntax + remedy,
+                        label.formatted("customer..name") + syntax + remedy);
     }
 }
