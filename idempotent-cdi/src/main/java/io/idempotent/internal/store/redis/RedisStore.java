@@ -172,11 +172,6 @@ public final class RedisStore implements IdempotencyStore, RecordCache, JobStore
     }
 
     @Override
-    public Transition overwrite(Hold record, Duration retention) {
-        return executeTransition(scripts.overwrite(record, retention));
-    }
-
-    @Override
     public List<Renewal.Answer> renew(List<Renewal> renewals) {
         try {
             return renewal.renew(renewals);

@@ -64,7 +64,6 @@ final class Scripts {
             "renew",
             "evict",
             "expire",
-            "overwrite",
             "save-second",
             "find-second");
 
@@ -311,13 +310,6 @@ final class Scripts {
 
     Step evict(Hold hold) {
         return transition("evict", hold, List.of(PackedRecord.inProgress(hold)));
-    }
-
-    Step overwrite(Hold hold, Duration retention) {
-        return transition(
-                "overwrite",
-                hold,
-                List.of(PackedRecord.inProgress(hold), PackedRecord.marker(hold), millis(retention)));
     }
 
     /** Returns the bytes by which a script recognizes this attempt's success. They are only compared, and never written. */

@@ -1,4 +1,4 @@
--- Removes a success that the database contradicts.
+-- Removes a success that the database contradicts, or that an operator has erased.
 --
 -- KEYS[1]  the record
 -- ARGV[1]  any record in progress: 34 bytes, whose owner the reply names

@@ -61,7 +61,6 @@ class RedisAclTest {
             assertThat(List.of(
                             store.complete(hold, Samples.KEEP),
                             store.amendApart(hold, Bytes.empty()),
-                            store.overwrite(hold, Samples.RETENTION),
                             store.evict(hold),
                             store.release(hold)))
                     .containsOnly(Transition.APPLIED);

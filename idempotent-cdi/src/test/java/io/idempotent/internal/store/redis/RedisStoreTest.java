@@ -222,18 +222,6 @@ class RedisStoreTest extends RedisStoreContract implements StoreFixture {
     }
 
     @Test
-    void overwrite_replacesAnyRecord_whoseOwnerCannotWriteAgain() {
-        Hold hold = acquired(anyDigest());
-
-        assertThat(((RedisStore) store()).overwrite(stranger(hold), RETENTION)).isEqualTo(Transition.APPLIED);
-
-        assertThat(store().complete(hold, keep("private"))).isEqualTo(Transition.NOT_OWNER);
-        assertThat(store().amendApart(hold, outcome("private"))).isEqualTo(Transition.NOT_OWNER);
-        assertSucceeded(store().acquire(reservation(hold.digest())), "");
-        assertThat(ttl(hold.digest())).isBetween(LEASE.toMillis() + 1, RETENTION.toMillis());
-    }
-
-    @Test
     void recordWithoutTtl_isNotTrusted() {
         Hold hold = acquired(anyDigest());
         store().complete(hold, keep("done"));

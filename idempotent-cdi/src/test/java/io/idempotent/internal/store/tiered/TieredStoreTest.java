@@ -6,7 +6,6 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -506,12 +505,6 @@ class TieredStoreTest extends InDoubtStoreContract {
                 clear();
             }
             return Transition.APPLIED;
-        }
-
-        @Override
-        public Transition overwrite(Hold record, Duration retention) {
-            clear();
-            return complete(record, Completion.keep(Bytes.empty(), retention, Optional.empty()));
         }
 
         @Override

@@ -38,7 +38,6 @@ import io.idempotent.internal.value.key.KeyTemplate;
 import io.idempotent.internal.value.outcome.OutcomeFormat;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
-import io.idempotent.spi.Hold;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Transition;
@@ -290,7 +289,6 @@ final class SqlRecords implements OperatorRecords {
     @Override
     public boolean erase(String id, String who, String why) {
         String note = note("erased", who, why);
-        Owner owner = Owner.fresh();
         Optional<RecordRow> erased = changeAndAudit(id, note, row -> {
             if (row.state() == State.IN_PROGRESS || row.state() == State.IN_DOUBT) {
                 throw new IllegalStateException(
@@ -302,18 +300,14 @@ final class SqlRecords implements OperatorRecords {
                     noteColumn(note)
                             .and("key", Row.text(KeyText.ERASED, Row.KEY_LENGTH))
                             .and("result", row.erasedOutcome())
-                            .and("new_owner", owner));
+                            .and("new_owner", Owner.fresh()));
         });
-        erased.ifPresent(row -> eraseInCache(row, owner));
+        erased.ifPresent(this::eraseInCache);
         return erased.isPresent();
     }
 
-    private void eraseInCache(RecordRow row, Owner owner) {
-        Hold former = row.attempt().hold();
-        Hold hold = new Hold(former.digest(), former.fingerprint(), owner, former.fence());
-        Transition reply = row.shownState() == IdempotencyRecord.State.SUCCEEDED
-                ? cache.overwrite(hold, row.retentionLeft())
-                : cache.evict(hold);
+    private void eraseInCache(RecordRow row) {
+        Transition reply = cache.evict(row.attempt().hold());
         if (reply.isUnavailable()) {
             throw IdempotencyException.of(
                     Refusal.UNAVAILABLE,
