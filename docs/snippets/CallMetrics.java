@@ -16,8 +16,8 @@ import org.eclipse.microprofile.metrics.Tag;
  * Records the duration of each call. To count by tenant, add a tag for {@code event.tenant()}.
  *
  * <p>This observer does not replace the setting {@code idempotent.microprofile-metrics.enabled}, because most alerts
- * need the library's other metrics. If a timer is named {@code idempotent_call_duration}, as here, the library leaves
- * its own out. On Open Liberty, that affects all applications of the server, so choose another name there.
+ * need the library's other metrics. Do not begin the name of your own metric with {@code idempotent}, because a
+ * registry rejects two metrics with the same name and different tags.
  */
 @ApplicationScoped
 public class CallMetrics {
@@ -27,6 +27,6 @@ public class CallMetrics {
     void count(@Observes IdempotencyEvent event) {
         Tag operation = new Tag("idempotent_operation", event.operation());
         Tag outcome = new Tag("idempotent_outcome", event.outcome().name().toLowerCase(Locale.ROOT));
-        metrics.timer("idempotent_call_duration", operation, outcome).update(event.duration());
+        metrics.timer("shop_call_duration", operation, outcome).update(event.duration());
     }
 }

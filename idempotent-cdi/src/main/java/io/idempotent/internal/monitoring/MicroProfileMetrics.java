@@ -55,7 +55,6 @@ public final class MicroProfileMetrics implements Consumer<IdempotencyEvent>, Au
     private final Set<MetricID> observedIds = new HashSet<>();
     private final Set<MetricID> recordedIds = new HashSet<>();
     private volatile boolean isClosed;
-    private volatile boolean hasOmittedTimer;
 
     private record CallSeries(String operation, Outcome outcome) {}
 
@@ -132,10 +131,7 @@ public final class MicroProfileMetrics implements Consumer<IdempotencyEvent>, Au
         return id;
     }
 
-    /**
-     * Records the duration of a call. This method must receive each event after the application's own observers, so that
-     * it can detect a timer of the same name that an observer has registered.
-     */
+    /** Records the duration of a call. */
     @Override
     public void accept(IdempotencyEvent event) {
         CallSeries series = new CallSeries(event.operation(), event.outcome());
@@ -149,38 +145,14 @@ public final class MicroProfileMetrics implements Consumer<IdempotencyEvent>, Au
         Map<String, String> attributes =
                 Map.of(Metrics.OPERATION, series.operation(), Metrics.OUTCOME, Metrics.word(series.outcome()));
         List<Consumer<Duration>> all = new ArrayList<>();
-        if (hasApplicationsTimer()) {
-            logOmittedTimerOnce();
-        } else {
-            MetricID id = identify(DURATION, attributes);
-            all.add(registry.timer(DURATION, id.getTagsAsArray())::update);
-            recordedIds.add(id);
-        }
+        MetricID id = identify(DURATION, attributes);
+        all.add(registry.timer(DURATION, id.getTagsAsArray())::update);
+        recordedIds.add(id);
         if (series.outcome() == Outcome.EXECUTED || series.outcome() == Outcome.REPLAYED) {
             Metrics.BOUNDARIES.forEach(limit -> all.add(registerBucket(attributes, limit)));
             all.add(registerBucket(attributes, Double.POSITIVE_INFINITY));
         }
         return all;
-    }
-
-    /** Returns whether an observer records the durations, as the manual advised up to release 1.7.0. */
-    private boolean hasApplicationsTimer() {
-        return registry.getTimers().keySet().stream()
-                .anyMatch(id -> withUnderscores(id.getName()).equals(DURATION.getName())
-                        && !id.getTags().containsKey(APPLICATION));
-    }
-
-    /** Applications on Open Liberty share a registry, so the other timer may not count the calls of this application. */
-    private void logOmittedTimerOnce() {
-        if (!hasOmittedTimer) {
-            hasOmittedTimer = true;
-            System.getLogger("io.idempotent")
-                    .log(
-                            System.Logger.Level.INFO,
-                            "The library does not count the calls of '" + application.getTagValue()
-                                    + "', because an application" + " has its own timer " + DURATION.getName()
-                                    + ". Rename that timer unless it counts them.");
-        }
     }
 
     private Consumer<Duration> registerBucket(Map<String, String> ofCall, double limit) {

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.idempotent.IdempotencyEvent;
@@ -55,7 +54,6 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
     /** The maximum number of events that wait for the application to start. One more ends the wait. */
     private static final int MAX_EARLY_EVENTS = 10_000;
 
-    private static final Pattern DURATION_NAME = Pattern.compile("idempotent[._]call[._]duration([._]seconds)?");
     private static final Duration[] BUCKETS = Metrics.BOUNDARIES.stream()
             .map(seconds -> Duration.ofMillis(Math.round(seconds * 1000)))
             .toArray(Duration[]::new);
@@ -213,11 +211,7 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
         };
     }
 
-    /**
-     * Records the duration of a call in a Micrometer timer. This method must receive each event after the application's
-     * own observers. It can then detect that an observer has registered a timer of the same name, and avoids counting
-     * the call twice.
-     */
+    /** Records the duration of a call in a Micrometer timer. */
     @Override
     public void accept(IdempotencyEvent event) {
         if (isPublishing) {
@@ -246,16 +240,9 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
         return timers.computeIfAbsent(tags, this::registerTimer);
     }
 
-    /**
-     * Registers the timer for call durations with these tags. Returns empty if the application has registered its own
-     * timer with the same metric name, because both timers would count each call. Release 1.0.0 had no such timer, so
-     * applications that were written for it may have their own.
-     */
+    /** Registers the timer for call durations with these tags. Returns empty if the registry rejects it. */
     private Optional<Timer> registerTimer(Tags tags) {
         try {
-            if (registry.getMeters().stream().map(Meter::getId).anyMatch(MicrometerMetrics::isApplicationsTimer)) {
-                return Optional.empty();
-            }
             return Optional.of(Timer.builder(Metrics.DURATION)
                     .description(Metrics.DURATION_DESCRIPTION)
                     .serviceLevelObjectives(BUCKETS)
@@ -265,11 +252,6 @@ public final class MicrometerMetrics implements Consumer<IdempotencyEvent>, Auto
             warn(rejected);
             return Optional.empty();
         }
-    }
-
-    private static boolean isApplicationsTimer(Meter.Id id) {
-        return DURATION_NAME.matcher(id.getName()).matches()
-                && !Metrics.DURATION_DESCRIPTION.equals(id.getDescription());
     }
 
     private static void warn(Throwable cause) {

@@ -40,13 +40,12 @@ class MicrometerTest {
     private static final Map<String, String> MEMORY = Map.of("idempotent.store", "memory");
 
     @Test
-    void timerThatTheApplicationRecords_countsEachCallOnce() throws Exception {
+    void timerOfTheSameName_isShared_andFailsNoCall() throws Exception {
         try (Application application = Application.start(MEMORY, Registries.class, OwnTimer.class)) {
             pay(application);
 
             MeterRegistry registry = application.bean(Registries.class).direct;
-            assertThat(registry.get("idempotent.call.duration").timer().count()).isOne();
-            assertThat(registry.find("idempotent.calls.waiting").gauge()).isNotNull();
+            assertThat(registry.get("idempotent.call.duration").timer().count()).isEqualTo(2);
         }
     }
 

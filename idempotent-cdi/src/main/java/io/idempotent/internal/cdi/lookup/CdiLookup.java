@@ -110,9 +110,8 @@ public final class CdiLookup implements ServerLookup {
      * they do not change after deployment.
      *
      * @param monitors the receivers that are notified before the observers
-     * @param last the receivers that are notified after the observers
      */
-    public EventPublisher events(List<Consumer<IdempotencyEvent>> monitors, List<Consumer<IdempotencyEvent>> last) {
+    public EventPublisher events(List<Consumer<IdempotencyEvent>> monitors) {
         List<Consumer<IdempotencyEvent>> receivers = new ArrayList<>(monitors);
         IdempotencyEvent example =
                 new IdempotencyEvent(IdempotencyEvent.Outcome.EXECUTED, "", Optional.empty(), Duration.ZERO);
@@ -120,7 +119,6 @@ public final class CdiLookup implements ServerLookup {
             Event<IdempotencyEvent> observers = container.getEvent().select(IdempotencyEvent.class);
             receivers.add(observers::fire);
         }
-        receivers.addAll(last);
         return receivers.stream()
                 .map(CdiLookup::withExceptionsLogged)
                 .reduce(Consumer::andThen)

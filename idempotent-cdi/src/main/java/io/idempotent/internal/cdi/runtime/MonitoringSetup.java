@@ -72,7 +72,7 @@ public final class MonitoringSetup {
         this.node =
                 new NodeMonitoring(storeName(settings), this::storeStatus, isRedisUp(stores), report::deployed, CLOCK);
         this.jobs = new JobMetrics(operations.byName(), CLOCK, System::nanoTime);
-        this.events = server.events(createMonitors(settings), listRegistries());
+        this.events = server.events(createMonitors(settings));
     }
 
     private static String storeName(Settings settings) {
@@ -110,18 +110,12 @@ public final class MonitoringSetup {
         monitors.add(ActivityLog::decided);
         settings.http().operatorsRole().ifPresent(role -> monitors.add(node));
         telemetry.ifPresent(monitors::add);
+        micrometer.ifPresent(monitors::add);
+        microProfile.ifPresent(monitors::add);
         if (hasMetrics()) {
             monitors.add(jobs);
         }
         return monitors;
-    }
-
-    /** Lists the adapters that get each event after the observers, which may record the same timer. */
-    private List<Consumer<IdempotencyEvent>> listRegistries() {
-        List<Consumer<IdempotencyEvent>> registries = new ArrayList<>();
-        micrometer.ifPresent(registries::add);
-        microProfile.ifPresent(registries::add);
-        return registries;
     }
 
     private boolean hasMetrics() {
