@@ -70,11 +70,11 @@ public final class TimeoutClassifier {
     }
 
     /** Returns whether the exception is a timeout, judging by its class or, as gRPC reports it, by its message. */
-    static boolean isTimeout(Throwable failure) {
+    private static boolean isTimeout(Throwable failure) {
         return isTimeout(failure.getClass()) || message(failure).startsWith("deadline_exceeded");
     }
 
-    static boolean isTimeout(Class<?> type) {
+    private static boolean isTimeout(Class<?> type) {
         return InterruptedIOException.class.isAssignableFrom(type)
                 || hierarchy(type)
                         .map(each -> each.getSimpleName().toLowerCase(Locale.ROOT))
@@ -88,7 +88,7 @@ public final class TimeoutClassifier {
     }
 
     /** Returns whether the class or one of its superclasses has one of the given names. */
-    static boolean isAnyOf(Class<?> type, Set<String> names) {
+    private static boolean isAnyOf(Class<?> type, Set<String> names) {
         return hierarchy(type).map(Class::getName).anyMatch(names::contains);
     }
 

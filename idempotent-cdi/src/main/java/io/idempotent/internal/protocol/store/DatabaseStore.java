@@ -92,10 +92,6 @@ public interface DatabaseStore extends IdempotencyStore {
      */
     List<Acquisition> claimAll(List<Reservation> reservations, Completion presumed, SnapshotRule rule);
 
-    default List<Acquisition> claimAll(List<Reservation> reservations, Completion presumed) {
-        return claimAll(reservations, presumed, SnapshotRule.STRICTEST);
-    }
-
     /**
      * Returns a {@link Completer}, which writes the outcomes of all items of a batch at once, and starts to watch the
      * calling thread's transaction for a rollback. Returns empty if each item must write its own outcome.

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
+import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.testing.OnDatabases;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,8 @@ class BatchClaimTest extends AbstractSqlTest {
                         IntStream.of(keys)
                                 .mapToObj(key -> reservation(digest(key)))
                                 .toList(),
-                        keep("done"))
+                        keep("done"),
+                        SnapshotRule.STRICTEST)
                 .stream()
                 .<Class<?>>map(Object::getClass)
                 .toList();
@@ -52,7 +54,10 @@ class BatchClaimTest extends AbstractSqlTest {
         server().inTransaction(() -> claimAll(31));
 
         server().inTransaction(() -> assertThat(new SqlStore(unmigrated)
-                        .claimAll(List.of(reservation(digest(31)), reservation(digest(32))), keep("done")))
+                        .claimAll(
+                                List.of(reservation(digest(31)), reservation(digest(32))),
+                                keep("done"),
+                                SnapshotRule.STRICTEST))
                 .<Class<?>>map(Object::getClass)
                 .containsExactly(Acquisition.Succeeded.class, Acquisition.Acquired.class));
     }

@@ -15,6 +15,7 @@ import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
 import io.idempotent.Recovery;
 import io.idempotent.internal.protocol.store.KeyHint;
+import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.internal.store.sql.admin.SqlAdmin;
 import io.idempotent.internal.store.sql.schema.SqlBackend;
 import io.idempotent.internal.support.settings.Problem;
@@ -145,9 +146,10 @@ class PartitionsTest extends Samples {
             Hold claimed = hold(store.claim(reservation(digest), keep("gone")));
             assertThat(store.complete(claimed, keep("done"))).isEqualTo(Transition.APPLIED);
         });
-        server.inTransaction(() -> assertThat(store.claimAll(List.of(reservation(digest)), keep("gone")))
-                .singleElement()
-                .isInstanceOf(Acquisition.Succeeded.class));
+        server.inTransaction(
+                () -> assertThat(store.claimAll(List.of(reservation(digest)), keep("gone"), SnapshotRule.STRICTEST))
+                        .singleElement()
+                        .isInstanceOf(Acquisition.Succeeded.class));
         server.inTransactionThatRollsBack(
                 () -> assertThat(store.complete(overtaken, keep("later"))).isEqualTo(Transition.NOT_OWNER));
         expire(digest);

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
 import io.idempotent.internal.protocol.store.KeyHint;
+import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.internal.store.sql.Row.FencingToken;
 import io.idempotent.internal.store.sql.dialect.Dialects;
 import io.idempotent.spi.Acquisition;
@@ -117,7 +118,10 @@ class SerializableTest extends AbstractSqlTest {
         SqlStore serializable = isolated();
 
         completeByTurns(hold -> {
-            assertThat(serializable.claimAll(List.of(reservation(anyDigest()), reservation(anyDigest())), keep("done")))
+            assertThat(serializable.claimAll(
+                            List.of(reservation(anyDigest()), reservation(anyDigest())),
+                            keep("done"),
+                            SnapshotRule.STRICTEST))
                     .hasSize(2)
                     .hasOnlyElementsOfType(Acquisition.Acquired.class);
             complete(serializable, hold);

@@ -46,7 +46,7 @@ public final class Purge {
         this.jobs = jobs;
     }
 
-    /** Returns a copy of this purge with another batch size. */
+    /** Returns a copy of this purge with another batch size, so that a test reaches several batches with few rows. */
     public Purge inBatchesOf(int rows) {
         return new Purge(database, rows, jobs);
     }

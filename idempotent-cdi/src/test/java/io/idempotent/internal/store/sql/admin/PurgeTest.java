@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.internal.store.sql.AbstractSqlTest;
 import io.idempotent.internal.store.sql.Row.FencingToken;
 import io.idempotent.internal.store.sql.SqlStore;
@@ -87,7 +88,10 @@ class PurgeTest extends AbstractSqlTest {
         ask(done.digest());
         server().inTransaction(() -> {
             store.claim(reservation(anyDigest()), keep("done"));
-            store.claimAll(List.of(reservation(anyDigest()), reservation(done.digest())), keep("done"));
+            store.claimAll(
+                    List.of(reservation(anyDigest()), reservation(done.digest())),
+                    keep("done"),
+                    SnapshotRule.STRICTEST);
         });
 
         assertThat(store.acquiredKeys() - before).isEqualTo(3);
