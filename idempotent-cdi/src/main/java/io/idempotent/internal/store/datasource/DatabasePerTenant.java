@@ -155,6 +155,7 @@ public final class DatabasePerTenant implements Databases {
                 operation.isAsync(),
                 operation.asyncCommit(),
                 operation.rules(),
+                operation.seesEclipseLink(),
                 operation.warnings());
     }
 

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.WeakHashMap;
 
 import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.support.types.JdkClasses;
@@ -42,9 +41,6 @@ public final class UnloadedRelations {
     private static final PerClass<List<Field>> DATA_FIELDS = new PerClass<>(UnloadedRelations::findDataFields);
     private static final PerClass<List<Field>> HOLDER_FIELDS = new PerClass<>(UnloadedRelations::findHolderFields);
 
-    private static final Map<@Nullable ClassLoader, Boolean> PRESENCE =
-            Collections.synchronizedMap(new WeakHashMap<>());
-
     private final List<Object> relations = new ArrayList<>();
 
     /** The units of work that already use the transaction's connection. Their commit forgets that. */
@@ -57,12 +53,18 @@ public final class UnloadedRelations {
 
     /**
      * Returns whether a search can find anything. A server that hides EclipseLink's other classes still shows the value
-     * holder to the application, because woven entities refer to it.
+     * holder to the application, because woven entities refer to it. Ask once, at startup.
+     *
+     * @param modules the class loaders of the application's modules
      */
+    public static boolean isEclipseLinkPresent(List<ClassLoader> modules) {
+        return hasValueHolder(UnloadedRelations.class.getClassLoader())
+                || modules.stream().anyMatch(UnloadedRelations::hasValueHolder);
+    }
+
+    /** Returns the same for the module of the calling thread. */
     public static boolean isEclipseLinkPresent() {
-        return PRESENCE.computeIfAbsent(
-                Thread.currentThread().getContextClassLoader(),
-                application -> hasValueHolder(application) || hasValueHolder(UnloadedRelations.class.getClassLoader()));
+        return isEclipseLinkPresent(List.of(Thread.currentThread().getContextClassLoader()));
     }
 
     private static boolean hasValueHolder(@Nullable ClassLoader loader) {

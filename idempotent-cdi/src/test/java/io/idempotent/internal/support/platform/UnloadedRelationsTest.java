@@ -4,6 +4,7 @@ package io.idempotent.internal.support.platform;
 
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.util.List;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,15 +21,12 @@ class UnloadedRelationsTest {
     void eclipseLink_isFoundByEitherClassLoader(boolean librarySeesIt, boolean applicationSeesIt, boolean isPresent)
             throws Exception {
         URL jar = UnloadedRelations.class.getProtectionDomain().getCodeSource().getLocation();
-        Thread thread = Thread.currentThread();
-        ClassLoader original = thread.getContextClassLoader();
         try (URLClassLoader library = new URLClassLoader(new URL[] {jar}, librarySeesIt ? WITH_ECLIPSELINK : JDK)) {
-            thread.setContextClassLoader(applicationSeesIt ? WITH_ECLIPSELINK : JDK);
+            List<ClassLoader> modules = List.of(JDK, applicationSeesIt ? WITH_ECLIPSELINK : JDK);
             Class<?> search = library.loadClass(UnloadedRelations.class.getName());
 
-            assertThat(search.getMethod("isEclipseLinkPresent").invoke(null)).isEqualTo(isPresent);
-        } finally {
-            thread.setContextClassLoader(original);
+            assertThat(search.getMethod("isEclipseLinkPresent", List.class).invoke(null, modules))
+                    .isEqualTo(isPresent);
         }
     }
 }
