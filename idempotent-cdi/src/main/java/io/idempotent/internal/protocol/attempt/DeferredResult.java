@@ -38,7 +38,7 @@ final class DeferredResult {
      */
     static Optional<DeferredResult> ifNeeded(
             Attempt attempt, @Nullable Object result, Optional<MutableResponse> response) {
-        if (result == null || !UnloadedRelations.isEclipseLinkPresent()) {
+        if (result == null || !attempt.call().operation().seesEclipseLink()) {
             return Optional.empty();
         }
         Optional<UnloadedRelations> unloaded = attempt.outcomes().storesResults()

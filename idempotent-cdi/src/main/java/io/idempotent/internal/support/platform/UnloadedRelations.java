@@ -62,11 +62,6 @@ public final class UnloadedRelations {
                 || modules.stream().anyMatch(UnloadedRelations::hasValueHolder);
     }
 
-    /** Returns the same for the module of the calling thread. */
-    public static boolean isEclipseLinkPresent() {
-        return isEclipseLinkPresent(List.of(Thread.currentThread().getContextClassLoader()));
-    }
-
     private static boolean hasValueHolder(@Nullable ClassLoader loader) {
         return loader != null && Product.load(VALUE_HOLDER, loader).isPresent();
     }

@@ -219,7 +219,7 @@ class EjbTransactionsIT {
 
         assertThat(get("/health/ready")).contains("idempotent", "\"database\":\"up\"", "\"redis\":\"up\"");
         assertThat(get("/metrics").lines())
-                .filteredOn(line -> line.startsWith("idempotent_call_duration_seconds_count{"))
+                .filteredOn(line -> line.startsWith("shop_call_duration_seconds_count{"))
                 .anyMatch(line -> line.contains("idempotent_outcome=\"executed\""))
                 .anyMatch(line -> line.contains("idempotent_outcome=\"replayed\""))
                 .noneMatch(line -> line.contains("counted-"));

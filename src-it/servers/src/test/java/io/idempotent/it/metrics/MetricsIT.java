@@ -179,12 +179,26 @@ class MetricsIT {
         // Two of the series are those of the first application.
         awaitSamples(http, List.of(1.0, 1.0, 1.0, 1.0), "call_duration_seconds_count", "till-pay");
         awaitSamples(http, List.of(0.0), "calls_waiting", tag("observed"));
-        Eventually.holds(LIMIT, () -> server.log().contains("does not count the calls of 'observed'"));
+        assertThat(http.get(METRICS)).contains("shop_call_duration");
         assertThat(server.log()).doesNotContain("IDEMPOTENT-86");
     }
 
     private static void assertRejectedMetricIsReported(DroppingServer server) throws Exception {
-        String observer = Page.source("docs/snippets/CallMetrics.java").replace("call_duration", "call_buckets");
+        String observer = """
+                package shop;
+
+                import jakarta.enterprise.context.ApplicationScoped;
+                import jakarta.enterprise.context.Initialized;
+                import jakarta.enterprise.event.Observes;
+                import org.eclipse.microprofile.metrics.MetricRegistry;
+
+                @ApplicationScoped
+                public class Clash {
+                    void register(@Observes @Initialized(ApplicationScoped.class) Object event, MetricRegistry metrics) {
+                        metrics.timer("idempotent_call_buckets");
+                    }
+                }
+                """;
         Http http = deployWith(server, "clashing", Page.ofJava(observer));
         payTwice(http);
         awaitSamples(http, List.of(), "", tag("clashing"));
