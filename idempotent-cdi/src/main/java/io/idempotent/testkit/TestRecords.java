@@ -10,6 +10,7 @@ import jakarta.enterprise.inject.spi.CDI;
 import io.idempotent.internal.cdi.IdempotencyRuntime;
 import io.idempotent.internal.cdi.runtime.DeployedStores;
 import io.idempotent.internal.store.memory.MemoryStore;
+import io.idempotent.internal.support.settings.Configuration;
 import io.idempotent.internal.support.settings.SettingsReader;
 import io.idempotent.internal.value.key.KeyCompiler;
 import io.idempotent.internal.value.key.KeyTemplate;
@@ -33,7 +34,7 @@ public final class TestRecords {
      * @param key the parts of the key, in order; none for a job without a key
      */
     public static void forget(String operation, Object... key) {
-        if (!SettingsReader.read(SettingsReader::value).records().storesKeys()) {
+        if (!SettingsReader.read(Configuration.current()::value).records().storesKeys()) {
             throw new IllegalStateException(
                     "The records have no keys; set idempotent.records.store-keys=true, or call forgetAll()");
         }

@@ -6,6 +6,8 @@ import java.time.Duration;
 
 import jakarta.inject.Inject;
 
+import io.idempotent.internal.support.settings.Settings;
+import io.idempotent.internal.support.settings.SettingsReader;
 import io.idempotent.testkit.TestRecords;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -45,6 +47,18 @@ class LifecycleTest {
         static void theyEndWithTheTest() {
             assertThat(ConfigProvider.getConfig().getValue("shop.currency", String.class))
                     .isEqualTo("EUR");
+        }
+    }
+
+    @Nested
+    @IdempotentTest(settings = {"IDEMPOTENT_RECONCILE_INTERVAL=1s", "idempotent.sqlRetention=12h"})
+    class WithOtherSpellings {
+        @Test
+        void theyApply_andOverrideThoseOfTheExtension() {
+            Settings settings = SettingsReader.read(ConfigProvider.getConfig());
+
+            assertThat(settings.reconcile().interval()).hasSeconds(1);
+            assertThat(settings.sqlRetention()).hasHours(12);
         }
     }
 

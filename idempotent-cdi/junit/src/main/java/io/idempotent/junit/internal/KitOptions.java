@@ -2,9 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.junit.internal;
 
-import java.util.Optional;
-
-import org.eclipse.microprofile.config.ConfigProvider;
+import io.idempotent.internal.support.settings.Configuration;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /** The settings that decide which parts of a server a test gets. They are read before the test's beans are chosen. */
@@ -30,8 +28,8 @@ record KitOptions(boolean runsEjbs, boolean usesEclipseLink) {
     }
 
     private static boolean isChosen(Declaration test, String setting, String choice, String byDefault) {
-        String value = Optional.ofNullable(test.settings().get(setting))
-                .or(() -> ConfigProvider.getConfig().getOptionalValue(setting, String.class))
+        String value = TestSettings.find(test.settings(), setting)
+                .or(() -> Configuration.current().value(setting))
                 .map(String::strip)
                 .filter(found -> !found.isEmpty())
                 .orElse(byDefault);

@@ -5,8 +5,14 @@ package io.idempotent.junit.internal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
+import io.idempotent.internal.support.settings.Configuration;
 import io.idempotent.internal.support.settings.Message;
+import io.idempotent.internal.support.settings.OwnSource;
+import io.idempotent.internal.support.settings.SettingName;
 import io.smallrye.config.PropertiesConfigSource;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
@@ -22,39 +28,73 @@ final class TestSettings {
     private final Config application = resolver.getConfig(loader);
     private final Config config;
 
-    /** The classes that are left out on purpose get no warning that they are not beans. */
+    /** A mistake in a test's settings is certain, so it fails the test. */
+    private static final class Source extends PropertiesConfigSource implements OwnSource {
+        private static final long serialVersionUID = 1L;
+
+        Source(Map<String, String> settings, int ordinal) {
+            super(settings, "@IdempotentTest", ordinal);
+        }
+    }
+
     TestSettings(Map<String, String> ofTest, List<Class<?>> leftOut) {
-        Map<String, String> overrides = new HashMap<>(Map.of(
+        config = resolver.getBuilder()
+                .forClassLoader(loader)
+                .addDefaultSources()
+                .addDiscoveredSources()
+                .addDiscoveredConverters()
+                .withSources(
+                        new Source(suppressions(ofTest, leftOut), Integer.MAX_VALUE),
+                        new Source(ofTest, Integer.MAX_VALUE - 1),
+                        new Source(stores(ofTest), Integer.MAX_VALUE - 2))
+                .build();
+        resolver.releaseConfig(application);
+        resolver.registerConfig(config, loader);
+    }
+
+    /** Returns the value that a test gives a setting, under any name that stands for it. */
+    static Optional<String> find(Map<String, String> ofTest, String setting) {
+        return ofTest.keySet().stream()
+                .map(SettingName::of)
+                .filter(name -> name.profiles().isEmpty() && name.means(setting))
+                .findFirst()
+                .map(name -> ofTest.get(name.written()));
+    }
+
+    private static Map<String, String> stores(Map<String, String> ofTest) {
+        Map<String, String> stores = new HashMap<>(Map.of(
                 STORE,
                 "auto",
                 "idempotent.datasource",
-                isCustom(ofTest.getOrDefault(STORE, "")) ? "" : ServerBeans.DATASOURCE,
+                isCustom(find(ofTest, STORE).orElse("")) ? "" : ServerBeans.DATASOURCE,
                 "idempotent.schema",
                 "create",
                 "idempotent.sql.schema-name",
                 "",
                 "idempotent.reconcile.interval",
                 "100ms"));
-        REDIS.forEach(name -> overrides.put(name, ""));
-        application.getOptionalValue(SUPPRESSED, String.class).ifPresent(value -> overrides.put(SUPPRESSED, value));
-        overrides.putAll(ofTest);
-        leftOut.forEach(type -> overrides.merge(
-                SUPPRESSED,
-                type.getName().replace('$', '.') + ":" + Message.NOT_A_BEAN.number(),
-                (others, one) -> others.isEmpty() ? one : others + "," + one));
-        config = resolver.getBuilder()
-                .forClassLoader(loader)
-                .addDefaultSources()
-                .addDiscoveredSources()
-                .addDiscoveredConverters()
-                .withSources(new PropertiesConfigSource(overrides, "@IdempotentTest", Integer.MAX_VALUE))
-                .build();
-        resolver.releaseConfig(application);
-        resolver.registerConfig(config, loader);
+        REDIS.forEach(name -> stores.put(name, ""));
+        return stores;
+    }
+
+    /** The classes that are left out on purpose get no warning that they are not beans. */
+    private Map<String, String> suppressions(Map<String, String> ofTest, List<Class<?>> leftOut) {
+        if (leftOut.isEmpty()) {
+            return Map.of();
+        }
+        Stream<String> configured = find(ofTest, SUPPRESSED)
+                .or(() -> Configuration.of(application).value(SUPPRESSED))
+                .filter(list -> !list.isEmpty())
+                .stream();
+        Stream<String> added =
+                leftOut.stream().map(type -> type.getName().replace('$', '.') + ":" + Message.NOT_A_BEAN.number());
+        return Map.of(SUPPRESSED, Stream.concat(configured, added).collect(Collectors.joining(",")));
     }
 
     boolean enablesValidation() {
-        return config.getOptionalValue("idempotent-junit.validation", Boolean.class)
+        return Configuration.of(config)
+                .value("idempotent-junit.validation")
+                .map(config.getConverter(Boolean.class).orElseThrow()::convert)
                 .orElse(true);
     }
 
@@ -69,7 +109,7 @@ final class TestSettings {
     }
 
     private static boolean hasCustomStore(Config settings) {
-        return isCustom(settings.getOptionalValue(STORE, String.class).orElse(""));
+        return isCustom(Configuration.of(settings).value(STORE).orElse(""));
     }
 
     private static boolean isCustom(String store) {
@@ -79,8 +119,8 @@ final class TestSettings {
     /** The raw value counts, since it may refer to an environment variable that only production has. */
     private static boolean hasRedis(Config settings) {
         return REDIS.stream()
-                .map(name -> settings.getConfigValue(name).getRawValue())
-                .anyMatch(value -> value != null && !value.isEmpty());
+                .flatMap(name -> Configuration.of(settings).rawValue(name).stream())
+                .anyMatch(value -> !value.isEmpty());
     }
 
     void close() {

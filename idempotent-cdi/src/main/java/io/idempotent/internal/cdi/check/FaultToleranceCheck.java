@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import jakarta.interceptor.Interceptor;
 
 import io.idempotent.internal.support.settings.Message;
-import io.idempotent.internal.support.settings.SettingsReader;
+import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
  * Warns if {@code @Retry} or {@code @Fallback} of MicroProfile Fault Tolerance runs inside the idempotent call or its
@@ -27,7 +27,8 @@ final class FaultToleranceCheck {
         if (!retries && !fallsBack) {
             return;
         }
-        int priority = SettingsReader.value(PRIORITY)
+        int priority = ConfigProvider.getConfig()
+                .getOptionalValue(PRIORITY, String.class)
                 .map(String::strip)
                 .filter(text -> text.matches("-?\\d{1,9}"))
                 .map(Integer::parseInt)
@@ -74,7 +75,10 @@ final class FaultToleranceCheck {
             return false;
         }
         Optional<String> enabled = Stream.of(type + "/" + method.method().getName() + "/", type + "/", "")
-                .flatMap(prefix -> SettingsReader.value(prefix + annotation + "/enabled").stream())
+                .flatMap(prefix ->
+                        ConfigProvider.getConfig()
+                                .getOptionalValue(prefix + annotation + "/enabled", String.class)
+                                .stream())
                 .findFirst();
         return enabled.filter("false"::equalsIgnoreCase).isEmpty();
     }

@@ -12,8 +12,8 @@ import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.store.redis.RedissonVersion;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
+import io.idempotent.internal.support.settings.ProductionSettings;
 import io.idempotent.internal.support.settings.Settings;
-import io.idempotent.internal.support.settings.SettingsReader;
 import io.idempotent.spi.IdempotencyStore;
 
 /**
@@ -31,7 +31,7 @@ public final class ProductionCheck {
 
     /** Returns the context for checks with the production settings, or empty if those settings name no store. */
     private static Optional<DeploymentContext> readProductionContext(DeploymentContext test, CdiLookup server) {
-        Settings settings = SettingsReader.readForProduction();
+        Settings settings = ProductionSettings.read();
         if (!settings.hasDurableStore() && !settings.redis().isConfigured()) {
             return Optional.empty();
         }

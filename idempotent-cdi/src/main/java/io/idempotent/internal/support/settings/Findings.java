@@ -59,9 +59,14 @@ public final class Findings {
 
     /** Reports a warning, unless it is suppressed or was reported before. */
     public void warn(Problem warning) {
-        if (!isSuppressed(warning, suppressed) && reported.add(warning)) {
+        if (!isSuppressed(warning) && reported.add(warning)) {
             warnings.accept(warning);
         }
+    }
+
+    /** Returns whether the problem is suppressed, for its place or everywhere. */
+    boolean isSuppressed(Problem problem) {
+        return isSuppressed(problem, suppressed);
     }
 
     static boolean isSuppressed(Problem warning, Set<Suppression> suppressed) {

@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 
 import io.idempotent.internal.support.platform.Product;
 import io.idempotent.internal.support.settings.ServerLookup;
-import io.idempotent.internal.support.settings.SettingsReader;
 import io.idempotent.internal.support.timer.Schedule.Source;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -200,8 +200,9 @@ final class QuarkusTriggers {
         // A default can be an expression itself. Each round resolves the innermost expressions.
         for (long rounds = text.chars().filter(character -> character == '{').count(); rounds > 0; rounds--) {
             text = SETTING.matcher(text)
-                    .replaceAll(setting -> Matcher.quoteReplacement(
-                            SettingsReader.value(setting.group(1)).orElse(setting.group(2))));
+                    .replaceAll(setting -> Matcher.quoteReplacement(ConfigProvider.getConfig()
+                            .getOptionalValue(setting.group(1), String.class)
+                            .orElse(setting.group(2))));
         }
         return text.strip();
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.support.settings.Configuration;
 import io.idempotent.internal.support.settings.EncryptionKeys;
 import io.idempotent.internal.support.settings.Settings;
 import io.idempotent.internal.support.settings.SettingsReader;
@@ -164,10 +165,10 @@ class OutcomeCipherTest {
     }
 
     private static String warning(String keys) {
-        return EncryptionKeys.emptySetting(new SmallRyeConfigBuilder()
+        return EncryptionKeys.emptySetting(Configuration.of(new SmallRyeConfigBuilder()
                         .addDefaultInterceptors()
                         .withSources(new PropertiesConfigSource(Map.of(EncryptionKeys.SETTING, keys), "test", 1000))
-                        .build())
+                        .build()))
                 .map(Object::toString)
                 .orElse("");
     }

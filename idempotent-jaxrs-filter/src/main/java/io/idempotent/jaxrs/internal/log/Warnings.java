@@ -4,10 +4,8 @@ package io.idempotent.jaxrs.internal.log;
 
 import java.util.Arrays;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-import org.eclipse.microprofile.config.Config;
-import org.eclipse.microprofile.config.ConfigProvider;
+import io.idempotent.jaxrs.internal.config.SuppressedChecks;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,23 +27,8 @@ public final class Warnings {
         String subject = place.replaceFirst("#.*", "").replace('$', '.');
         Pattern entry = Pattern.compile("\\s*(\\*|" + Pattern.quote(subject) + ")\\s*:\\s*(IDEMPOTENT-)?"
                 + id.substring(id.indexOf('-') + 1) + "\\s*");
-        if (Arrays.stream(readSuppressions().replace('$', '.').split(",")).noneMatch(entry.asMatchPredicate())) {
+        if (Arrays.stream(SuppressedChecks.read().replace('$', '.').split(",")).noneMatch(entry.asMatchPredicate())) {
             LOG.log(System.Logger.Level.WARNING, id + " " + place + ": " + text, cause);
-        }
-    }
-
-    private static String readSuppressions() {
-        try {
-            Config config = ConfigProvider.getConfig();
-            // If the setting is the first in its properties file, the file's byte order mark may have become a part of
-            // the setting's name. So also try the name with that mark, decoded as UTF-8 and as ISO 8859-1.
-            return Stream.of("", "\uFEFF", "\u00EF\u00BB\u00BF")
-                    .flatMap(
-                            mark -> config.getOptionalValue(mark + "idempotent.suppress-checks", String.class).stream())
-                    .findFirst()
-                    .orElse("");
-        } catch (RuntimeException | LinkageError noConfiguration) {
-            return "";
         }
     }
 }
