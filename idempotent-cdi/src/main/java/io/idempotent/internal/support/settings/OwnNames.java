@@ -13,6 +13,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.support.types.NotThreadSafe;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * may also serve other applications, so that a name which means nothing here may be right for one of those.
  *
  * <p>MicroProfile Config does not report whom a source belongs to, and each server names its sources differently. So
- * this class looks for the name in the properties files on the application's class path. An instance serves one thread.
+ * this class looks for the name in the properties files on the application's class path.
  */
+@NotThreadSafe
 final class OwnNames {
     private static final List<String> FILES = List.of("META-INF/microprofile-config", "application");
 

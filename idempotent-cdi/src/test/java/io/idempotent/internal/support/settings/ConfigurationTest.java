@@ -124,6 +124,21 @@ class ConfigurationTest {
     }
 
     @Test
+    void unknownName_failsOnlyInASourceOfTheApplication() {
+        Map<String, String> lines = Map.of("idempotent.laese", "1m");
+        class OfTest extends PropertiesConfigSource implements OwnSource {
+            private static final long serialVersionUID = 1L;
+
+            OfTest() {
+                super(lines, "test", 100);
+            }
+        }
+
+        assertThat(errors(config(source(100, lines)))).isEmpty();
+        assertThat(errors(config(new OfTest()))).containsExactly("369");
+    }
+
+    @Test
     void noTwoSettings_haveTheSameLettersAndDigits() {
         assertThat(Stream.concat(SettingsReader.names().stream(), RemovedSettings.names().stream())
                         .map(SettingName::lettersOf))
