@@ -14,7 +14,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.ToIntFunction;
 
 import jakarta.enterprise.context.ApplicationScoped;
 
@@ -242,9 +244,9 @@ class SettingsFileTest {
                 Application application = Application.start(settings, Desk.class, Plain.class)) {
             Desk desk = application.bean(Desk.class);
             Map<String, Boolean> runsAgain = Map.of(
-                    "book", desk.book("A") < desk.book("A"),
-                    "payBack", desk.payBack("A") < desk.payBack("A"),
-                    "payback", desk.payback("A") < desk.payback("A"));
+                    "book", runsAgain(desk::book),
+                    "payBack", runsAgain(desk::payBack),
+                    "payback", runsAgain(desk::payback));
             return new Deployed(
                     SettingsReader.read(ConfigProvider.getConfig()),
                     runsAgain.keySet().stream().filter(runsAgain::get).toList(),
@@ -252,5 +254,11 @@ class SettingsFileTest {
                             .filter(line -> line.matches("(?s)IDEMPOTENT-(?!371|522).*"))
                             .toList());
         }
+    }
+
+    private static boolean runsAgain(ToIntFunction<String> method) {
+        String key = UUID.randomUUID().toString();
+        int first = method.applyAsInt(key);
+        return method.applyAsInt(key) > first;
     }
 }

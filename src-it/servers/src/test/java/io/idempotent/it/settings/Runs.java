@@ -3,6 +3,7 @@
 package io.idempotent.it.settings;
 
 import java.util.UUID;
+import java.util.function.ToIntFunction;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -25,10 +26,15 @@ public class Runs {
 
     @GET
     @Produces("text/plain")
-    public String runAgain() {
-        String id = UUID.randomUUID().toString();
-        return "dotted=" + (counter.dotted(id) < counter.dotted(id))
-                + " profiled=" + (counter.profiled(id) < counter.profiled(id))
-                + " variable=" + (counter.variable(id) < counter.variable(id));
+    public String report() {
+        return "dotted=" + runsAgain(counter::dotted)
+                + " profiled=" + runsAgain(counter::profiled)
+                + " variable=" + runsAgain(counter::variable);
+    }
+
+    private static boolean runsAgain(ToIntFunction<String> method) {
+        String key = UUID.randomUUID().toString();
+        int first = method.applyAsInt(key);
+        return method.applyAsInt(key) > first;
     }
 }
