@@ -195,7 +195,7 @@ class WithoutScopeTest {
 
     @Test
     void classesThatMayBeUnused_areWarnings() throws IOException {
-        descriptor("WEB-INF/web.xml", "<!-- " + Orders.class.getName() + " -->");
+        descriptor("WEB-INF/web.xml", "<web-app><!-- " + Orders.class.getName() + " --></web-app>");
 
         assertThat(errors(Set.of(), Closing.class, Orders.class, Repository.class, Used.class))
                 .isEmpty();
