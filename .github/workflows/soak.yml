@@ -34,11 +34,15 @@ jobs:
             arguments: -Pmutation -pl idempotent-jaxrs-filter -am process-test-classes
     steps:
       - uses: actions/checkout@v5
+        with:
+          # .build/previous-release needs the history.
+          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 17
           cache: maven
+      - run: .build/previous-release
       - run: mvn ${{ matrix.arguments }} -Dsoak.seed=${{ github.run_number }} -Dfuzz.seed=${{ github.run_number }}
       - uses: actions/upload-artifact@v6
         if: failure()

@@ -46,11 +46,9 @@ public record Libraries(Map<String, byte[]> jars) {
         return own().and(redisson());
     }
 
-    /** Returns the two jars of an earlier release. */
+    /** Returns the two jars of a release. */
     public static Libraries of(Release release) {
-        return of(List.of(
-                release.folder().resolve("idempotent-cdi.jar"),
-                release.folder().resolve("idempotent-jaxrs-filter.jar")));
+        return of(List.of(release.jar("idempotent-cdi"), release.jar("idempotent-jaxrs-filter")));
     }
 
     public static Libraries of(List<Path> files) {
