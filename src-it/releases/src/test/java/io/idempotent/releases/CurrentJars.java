@@ -8,15 +8,13 @@ import io.idempotent.testing.Release;
 
 /** The jars that this build has packed. */
 final class CurrentJars {
-    static final Path CDI = jar("idempotent-cdi", "idempotent-cdi-%s.jar");
-    static final Path TEST_KIT = jar("idempotent-cdi", "idempotent-cdi-%s-testkit.jar");
-    static final Path JAXRS = jar("idempotent-jaxrs-filter", "idempotent-jaxrs-filter-%s.jar");
-    static final Path JUNIT = jar("idempotent-cdi/junit", "idempotent-junit-%s.jar");
+    static final Path CDI = jar("idempotent-cdi");
+    static final Path JAXRS = jar("idempotent-jaxrs-filter");
 
     private CurrentJars() {}
 
-    private static Path jar(String module, String pattern) {
-        String name = pattern.formatted(System.getProperty("library.version"));
+    private static Path jar(String module) {
+        String name = module + "-" + System.getProperty("library.version") + ".jar";
         return Release.project().resolve(module).resolve("target").resolve(name);
     }
 }

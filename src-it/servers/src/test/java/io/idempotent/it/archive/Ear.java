@@ -16,6 +16,7 @@ import io.idempotent.it.server.BuildOutputs;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.DroppingServer;
 import io.idempotent.it.server.Http;
+import io.idempotent.testing.Release;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
@@ -85,12 +86,11 @@ public final class Ear {
         return Deployment.of(name, ear, "api/orders");
     }
 
-    /** A WAR with the {@link OrderDesk}, in which one of the library's two jars is that of release 1.2.0. */
+    /** A WAR with the {@link OrderDesk}, in which one of the library's two jars is that of the previous release. */
     public static Deployment warWithReleased(String module) {
         Libraries others = Libraries.ofSample("(?!" + module + ")idempotent-.*").and(Libraries.redisson());
         WebArchive war = TestArchives.war(others, SETTINGS)
-                .addAsLibrary(BuildOutputs.program("releases/1.2.0/" + module + ".jar")
-                        .toFile())
+                .addAsLibrary(Release.previous().jar(module).toFile())
                 .addClass(OrderDesk.class);
         return Deployment.of("older-" + module, war, "api/orders");
     }

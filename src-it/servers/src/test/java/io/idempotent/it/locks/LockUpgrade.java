@@ -4,13 +4,8 @@ package io.idempotent.it.locks;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
-import io.idempotent.OperationInProgressException;
-import io.idempotent.StoreUnavailableException;
-import io.idempotent.TransactionLostException;
 import io.idempotent.it.locks.app.Caller;
 import io.idempotent.it.server.Http;
 
@@ -21,16 +16,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 public final class LockUpgrade {
     private static final List<Caller> CALLERS = List.of(Caller.JOINED, Caller.OWN_TRANSACTION);
 
-    /** Up to release 1.8.0, a joined waiter can block the lock's row, so that callers on any node have to retry. */
-    private static final List<String> BESIDE_AN_OLD_NODE = List.of(
-            RETURNED,
-            OperationInProgressException.class.getName(),
-            StoreUnavailableException.class.getName(),
-            TransactionLostException.class.getName());
-
     private final LockTraffic traffic;
     private final String article;
-    private final Map<Http, Caller> joinedCallers = new HashMap<>();
 
     public LockUpgrade(LockTraffic traffic) throws SQLException {
         this.traffic = traffic;
@@ -39,25 +26,18 @@ public final class LockUpgrade {
 
     /** Checks that both nodes get the lock, but never together. */
     public void shareBetween(Http old, Http current) throws SQLException {
-        shareBetween(old, Caller.JOINED, current);
-    }
-
-    /** Does the same with another kind of joined caller on the old node. */
-    void shareBetween(Http old, Caller joinedOnOld, Http current) throws SQLException {
-        joinedCallers.put(old, joinedOnOld);
         for (Caller caller : CALLERS) {
             for (Http node : List.of(old, current, old)) {
                 traffic.run(StockCall.of(node, caller, article));
             }
         }
-        List<String> responses = compete(old, current);
+        takeTurnsOn(old, current);
         // The current nodes must then go on from a row that the old node has written.
         traffic.run(StockCall.of(old, Caller.JOINED, article));
         traffic.assertNoOverlapAndNoLostUpdate();
-        assertThat(responses).map(response -> response.split(":", -1)[0]).isSubsetOf(BESIDE_AN_OLD_NODE);
     }
 
-    /** Checks that every caller runs once the last old node is gone. */
+    /** Checks that every caller runs while both nodes compete. */
     public void takeTurnsOn(Http first, Http second) throws SQLException {
         List<String> responses = compete(first, second);
         traffic.assertNoOverlapAndNoLostUpdate();
@@ -77,7 +57,7 @@ public final class LockUpgrade {
     private List<StockCall> newCalls(Http... nodes) {
         List<StockCall> calls = new ArrayList<>();
         for (Http node : nodes) {
-            calls.add(StockCall.of(node, joinedCallers.getOrDefault(node, Caller.JOINED), article));
+            calls.add(StockCall.of(node, Caller.JOINED, article));
             calls.add(StockCall.of(node, Caller.OWN_TRANSACTION, article));
         }
         return calls;

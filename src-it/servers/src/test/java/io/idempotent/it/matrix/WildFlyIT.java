@@ -235,13 +235,7 @@ class WildFlyIT extends RedeploySuite {
     @DisplayName("jars of different versions")
     void jarsOfDifferentVersions() throws Exception {
         server().assertRejects(Ear.warWithReleased("idempotent-cdi").war(), "IDEMPOTENT-398");
-
-        Deployment olderHttpJar = Ear.warWithReleased("idempotent-jaxrs-filter");
-        server().deploy(olderHttpJar);
-        Http http = new Http(server().address(olderHttpJar));
-        String key = fresh();
-        assertSameResponse(http.keyed("orders", key, key), http.keyed("orders", key, key), 200);
-        server().undeploy(olderHttpJar);
+        server().assertRejects(Ear.warWithReleased("idempotent-jaxrs-filter").war(), "IDEMPOTENT-398");
     }
 
     @Test

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,10 +32,6 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 @Tag("long")
 @Isolated("The report compares times")
 class WarehouseIT {
-    /** This release loses updates on MySQL and MariaDB, so it shows that the traffic can find them. */
-    private static final String LOSING_RELEASE = "1.9.0";
-
-    private static final int SEEDS_TO_FIND_A_LOSS = 10;
     private static final int WARM_UP_STEPS = 60;
     private static final int STEPS_BETWEEN_CRASHES = 80;
     private static final Path REPORTS = Path.of("target/warehouse");
@@ -44,9 +39,9 @@ class WarehouseIT {
     private final List<Long> seeds = read("seeds", "1").map(Long::valueOf).toList();
     private final int steps = Integer.getInteger("warehouse.seconds", 15) * Traffic.STEPS_PER_SECOND;
     private final List<Edition> editions = Stream.concat(
-                    read("mariadb", "unannotated,1.9.0,current,redis")
+                    read("mariadb", "unannotated,previous,current,redis")
                             .map(build -> new Edition(TestDatabase.MARIADB, build)),
-                    read("postgresql", "1.9.0,current").map(build -> new Edition(TestDatabase.POSTGRESQL, build)))
+                    read("postgresql", "previous,current").map(build -> new Edition(TestDatabase.POSTGRESQL, build)))
             .filter(edition -> edition.database().isWanted())
             .toList();
     private final List<Edition> underTest =
@@ -74,8 +69,6 @@ class WarehouseIT {
         for (Edition edition : editions) {
             if (edition.build().equals(Edition.UNANNOTATED)) {
                 tests.add(dynamicTest(edition + " fails", () -> failWithoutAnnotations(edition)));
-            } else if (edition.equals(new Edition(TestDatabase.MARIADB, LOSING_RELEASE))) {
-                tests.add(dynamicTest(edition + " loses an update", () -> loseAnUpdate(edition)));
             }
         }
         for (long seed : underTest.isEmpty() ? List.<Long>of() : seeds) {
@@ -133,14 +126,6 @@ class WarehouseIT {
     private void failWithoutAnnotations(Edition edition) {
         assertThat(faultsOf(edition))
                 .contains(Fault.APPLIED_TWICE, Fault.UNEQUAL_REPLAY, Fault.OVERLAP, Fault.LOST_UPDATE);
-    }
-
-    /** A lost update needs a race, so further seeds follow if the chosen ones have found none. */
-    private void loseAnUpdate(Edition edition) throws Exception {
-        for (int i = 1; i <= SEEDS_TO_FIND_A_LOSS && !faultsOf(edition).contains(Fault.LOST_UPDATE); i++) {
-            runInCalm(edition, Collections.max(seeds) + i);
-        }
-        assertThat(faultsOf(edition)).contains(Fault.LOST_UPDATE);
     }
 
     private List<Fault> faultsOf(Edition edition) {
