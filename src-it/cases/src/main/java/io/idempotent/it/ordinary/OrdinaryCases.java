@@ -19,7 +19,7 @@ import io.idempotent.it.hidden.Wire;
 
 /** Sends a request and its retries in every combination. Each request has a new trace id, signature and address. */
 public final class OrdinaryCases {
-    /** The settings that the application needs besides its level, so that every node accepts the tokens of all callers. */
+    /** The settings that the application needs, so that every node accepts the tokens of all callers. */
     public static final Map<String, String> SETTINGS = Map.of(
             "idempotent.http.allow-anonymous", "true",
             "idempotent.http.token.per-minute", "100000",
@@ -114,7 +114,7 @@ public final class OrdinaryCases {
         return new Sent(one, key, response);
     }
 
-    /** Retries a request, and returns a line for each way in which the response breaks the rule of level 1.3. */
+    /** Retries a request, and returns a line for each way in which the response is not the expected replay. */
     public List<String> breaches(Sent first) {
         Case one = first.of();
         HttpResponse<byte[]> retry = send(one, first.key(), one.user());
@@ -130,6 +130,11 @@ public final class OrdinaryCases {
             breaches.add(one + ": the retry lacks the header that its filter has set");
         }
         return breaches;
+    }
+
+    /** Retries a request, and returns the response in the form of {@link Sent#response}. */
+    public String retry(Sent first) {
+        return seen(send(first.of(), first.key(), first.of().user()));
     }
 
     /** Retries a request, and returns a line unless the retry gets the first status and body. */

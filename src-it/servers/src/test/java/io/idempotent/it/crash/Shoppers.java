@@ -54,6 +54,8 @@ final class Shoppers implements AutoCloseable {
         VOLATILE,
         HEADER,
         TOKEN,
+        /** The resource method has a header key, and parses the body itself. */
+        TEXT,
         /** The resource method itself has the key expression, and returns a plain record. */
         RECORD,
         /** The resource method has a key expression, and returns a JPA entity. */
@@ -74,10 +76,30 @@ final class Shoppers implements AutoCloseable {
         }
     }
 
+    /** Says how the JSON of an order is written. */
+    enum Body {
+        PLAIN,
+        /** It has 70 KB, most of them in the remark. */
+        LARGE,
+        WITH_BYTE_ORDER_MARK;
+
+        String write(String members) {
+            return switch (this) {
+                case PLAIN -> "{" + members + "}";
+                case LARGE -> "{" + members + ", \"remark\": \"" + "x".repeat(70 * 1024) + "\"}";
+                case WITH_BYTE_ORDER_MARK -> "\uFEFF{" + members + "}";
+            };
+        }
+    }
+
     /** The key is sent as a header, which only some kinds read. */
-    record Order(Kind kind, String id, String key, String amount) {
+    record Order(Kind kind, String id, String key, String amount, Body body) {
         Order withAmount(String other) {
-            return new Order(kind, id, key, other);
+            return new Order(kind, id, key, other, body);
+        }
+
+        Order withBody(Body other) {
+            return new Order(kind, id, key, amount, other);
         }
     }
 
@@ -106,7 +128,7 @@ final class Shoppers implements AutoCloseable {
 
     Order newOrder(Kind kind, Node issuer) throws Exception {
         String id = kind + "-" + ++orders;
-        return new Order(kind, id, kind == Kind.TOKEN ? token(issuer) : id, "99.90");
+        return new Order(kind, id, kind == Kind.TOKEN ? token(issuer) : id, "99.90", Body.PLAIN);
     }
 
     private String token(Node node) throws Exception {
@@ -159,13 +181,22 @@ final class Shoppers implements AutoCloseable {
     }
 
     HttpResponse<String> send(Order order, Node node) throws IOException, InterruptedException {
+        return send(request(order, node));
+    }
+
+    /** Does not retry. */
+    HttpResponse<String> sendOnce(Order order, Node node) throws IOException, InterruptedException {
+        return client.send(request(order, node).timeout(LIMIT).build(), BodyHandlers.ofString());
+    }
+
+    private static HttpRequest.Builder request(Order order, Node node) {
         String path = order.kind().path() + "?till=3&clerk=a%20b";
-        String body = "{\"id\": \"%s\", \"articles\": [\"thé\", \"cup\"], \"amount\": %s}"
+        String members = "\"id\": \"%s\", \"articles\": [\"thé\", \"cup\"], \"amount\": %s"
                 .formatted(order.id(), order.amount());
-        return send(HttpRequest.newBuilder(node.address().resolve(path))
+        return HttpRequest.newBuilder(node.address().resolve(path))
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", order.key())
-                .POST(BodyPublishers.ofString(body)));
+                .POST(BodyPublishers.ofString(order.body().write(members)));
     }
 
     /** Pays behind an opaque provider, and does not retry. */

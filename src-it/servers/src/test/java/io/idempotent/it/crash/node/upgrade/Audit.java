@@ -12,7 +12,7 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.ext.Provider;
 
-/** Is an opaque provider, behind which a current node stores records that no release before 1.1.0 can read. */
+/** Is an opaque provider, behind which a node stores the response that it has sent. */
 @Provider
 @Audit.Audited
 public class Audit implements ContainerResponseFilter {

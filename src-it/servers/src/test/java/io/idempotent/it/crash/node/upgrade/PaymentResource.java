@@ -7,6 +7,8 @@ import java.sql.SQLException;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.json.bind.Jsonb;
+import jakarta.json.bind.JsonbBuilder;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -27,6 +29,8 @@ import io.idempotent.it.crash.node.upgrade.Payments.Receipt;
 @Consumes(MediaType.APPLICATION_JSON)
 @Produces(MediaType.APPLICATION_JSON)
 public class PaymentResource {
+    private static final Jsonb JSON = JsonbBuilder.create();
+
     @Inject
     Payments payments;
 
@@ -67,6 +71,15 @@ public class PaymentResource {
     @Idempotent(name = "token", type = KeyType.TOKEN)
     public Response token(Payment payment) throws SQLException {
         return created(payments.book(payment));
+    }
+
+    /** This endpoint also accepts a byte order mark, whether the server's JSON reader does or not. */
+    @POST
+    @Path("text")
+    @Transactional(rollbackOn = Exception.class)
+    @Idempotent(name = "text", type = KeyType.HEADER)
+    public Response text(String body) throws SQLException {
+        return created(payments.book(JSON.fromJson(body.replace("\uFEFF", ""), Payment.class)));
     }
 
     @POST
