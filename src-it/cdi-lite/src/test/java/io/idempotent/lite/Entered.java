@@ -5,7 +5,6 @@ package io.idempotent.lite;
 import java.util.Map;
 import java.util.function.Supplier;
 
-import io.idempotent.testing.DefaultsLevel;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -16,7 +15,7 @@ record Entered(ClassLoader loader, SmallRyeConfig config) implements AutoCloseab
 
     static Entered into(ClassLoader loader, Map<String, String> settings) {
         SmallRyeConfig config = new SmallRyeConfigBuilder()
-                .withSources(new PropertiesConfigSource(DefaultsLevel.newest(settings), "test", 1000))
+                .withSources(new PropertiesConfigSource(settings, "test", 1000))
                 .build();
         ConfigProviderResolver.instance().registerConfig(config, loader);
         return new Entered(loader, config);

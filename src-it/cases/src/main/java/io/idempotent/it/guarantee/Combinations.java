@@ -14,10 +14,10 @@ import java.util.function.Predicate;
 
 import io.idempotent.it.guarantee.Combination.Boundary;
 import io.idempotent.it.guarantee.Combination.Duplicates;
+import io.idempotent.it.guarantee.Combination.Encryption;
 import io.idempotent.it.guarantee.Combination.Ending;
 import io.idempotent.it.guarantee.Combination.Entry;
 import io.idempotent.it.guarantee.Combination.Nesting;
-import io.idempotent.it.guarantee.Combination.Rules;
 import io.idempotent.it.guarantee.Combination.Store;
 import io.idempotent.it.guarantee.Combination.Tenants;
 
@@ -40,7 +40,7 @@ final class Combinations {
                     digits.next(Duplicates.values()),
                     digits.next(Tenants.values()),
                     digits.next(Store.values()),
-                    digits.next(Rules.values()));
+                    digits.next(Encryption.values()));
             if (digits.rest > 0) {
                 break;
             }

@@ -18,10 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/**
- * Sends a request and its duplicates in every combination, and compares what they get with the rule of exact replay. The
- * application must have the level of {@code idempotent.defaults} that is given to the constructor.
- */
+/** Sends a request and its duplicates in every combination, and compares what they get with the rule of exact replay. */
 public final class HiddenFieldCases {
     /** The classes that the application must list in {@code idempotent.http.repeatable-providers}. */
     public static final String REPEATABLE_PROVIDERS =
@@ -36,7 +33,7 @@ public final class HiddenFieldCases {
     private static final String IN_PROGRESS = "in-progress";
 
     private final Client client;
-    private final String level;
+    private final boolean recognizesRetries;
 
     /** Sends POST requests without a body. */
     public interface Client {
@@ -180,13 +177,13 @@ public final class HiddenFieldCases {
         }
     }
 
-    /** Expects the rule of level 1.2. */
     public HiddenFieldCases(Client client) {
-        this(client, "1.2");
+        this(client, true);
     }
 
-    public HiddenFieldCases(Client client, String level) {
-        this.level = level;
+    /** The second argument is the application's value of {@code idempotent.http.recognize-retries}. */
+    public HiddenFieldCases(Client client, boolean recognizesRetries) {
+        this.recognizesRetries = recognizesRetries;
         this.client = client;
     }
 
@@ -347,7 +344,8 @@ public final class HiddenFieldCases {
         }
         String own = send(one, asker, UUID.randomUUID().toString()).join();
         if (isOneAnonymousCaller(one)) {
-            // This is the price of level 1.3. Declared code and an interceptor's stream can still hide the salary.
+            // This is the price of recognizing retries. Declared code and an interceptor's stream can still hide the
+            // salary.
             boolean mayHide = one.hider().isDeclared() || one.hider() == Hider.INTERCEPTOR_STREAM;
             return mayHide ? Set.copyOf(List.of(first, own)) : Set.of(first);
         }
@@ -366,7 +364,7 @@ public final class HiddenFieldCases {
     }
 
     private boolean isOneAnonymousCaller(Case one) {
-        return one.isAnonymous() && one.key() == Key.HEADER && !level.equals("1.2");
+        return one.isAnonymous() && one.key() == Key.HEADER && recognizesRetries;
     }
 
     /** The client can have its response before the record has it. */

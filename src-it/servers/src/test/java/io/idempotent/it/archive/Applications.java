@@ -74,11 +74,11 @@ public final class Applications {
                         .write(),
                 new ShopWar("flyway-validate", "idempotent.schema=validate")
                         .with(MigratingSingleton.class)
-                        .withScriptsOfTheLibrary()
+                        .withScriptOfTheLibrary()
                         .write(),
                 new ShopWar("flyway-none", "idempotent.schema=none")
                         .with(MigratingSingleton.class)
-                        .withScriptsOfTheLibrary()
+                        .withScriptOfTheLibrary()
                         .write(),
                 new ShopWar("flyway-listener", "idempotent.schema=create")
                         .with(MigratingListener.class, Charges.class, Unused.class)

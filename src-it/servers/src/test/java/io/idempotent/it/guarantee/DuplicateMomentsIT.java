@@ -26,7 +26,6 @@ import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
-import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Soak;
@@ -144,11 +143,7 @@ class DuplicateMomentsIT {
                     install(server, Pool.of(POSTGRESQL, false, false), step, war -> war),
                     install(server, Pool.of(POSTGRESQL, true, false), 5, war -> war),
                     install(server, Pool.of(MARIADB, false, false), 3, war -> war.withScenarios("tasks/ejb/Logins.*")),
-                    install(
-                            server,
-                            Pool.of(MARIADB, true, false),
-                            7,
-                            war -> war.with(Map.of(DefaultsLevel.SETTING, "1.0"))));
+                    install(server, Pool.of(MARIADB, true, false), 7, war -> war));
             assertNoBreach(server, Map.of(), installations);
         }
     }

@@ -21,7 +21,6 @@ import java.util.regex.Pattern;
 import io.idempotent.it.Covering;
 import io.idempotent.it.archive.Applications;
 import io.idempotent.it.archive.module.WithoutServices;
-import io.idempotent.it.guarantee.Combination.Rules;
 import io.idempotent.it.guarantee.Histories.Mappers;
 import io.idempotent.it.scenarios.callers.Rollback;
 import io.idempotent.it.scenarios.callers.Route;
@@ -82,15 +81,6 @@ final class GuaranteeRun {
      * The others check a few.
      */
     void addRoutes(Pool pool, boolean inAutoCommit, int most, Mappers mappers) throws IOException {
-        addRoutes(pool, inAutoCommit, most, mappers, Rules.NEWEST);
-    }
-
-    /** Adds such a WAR with the defaults of 1.0, on a pool without XA. */
-    void addRoutesAtOldestLevel(Pool pool, int most, Mappers mappers) throws IOException {
-        addRoutes(pool.named("oldest-level"), false, most, mappers, Rules.LEVEL_1_0);
-    }
-
-    private void addRoutes(Pool pool, boolean inAutoCommit, int most, Mappers mappers, Rules rules) throws IOException {
         if (POOL.test(pool.name())) {
             Optional<XaBranches> branches = most == ALL ? XaBranches.on(pool) : Optional.empty();
             CommitBreaks breaks = new CommitBreaks(pool);
@@ -99,31 +89,28 @@ final class GuaranteeRun {
             branches.ifPresent(found -> builder.withSecondPool(server, found.second()));
             Deployment war = builder.withCallers(mappers)
                     .with(Map.of("idempotent.sql.auto-commit-reservation", String.valueOf(inAutoCommit)))
-                    .with(Map.of("idempotent.defaults", rules.setting()))
                     .write(pool.name(), READY);
             int rollbacks = pool.isXa() && !checksDefaults ? most : FEW;
             Check routes = both(
-                    http -> routes(http, pool.isXa(), branches, most),
-                    http -> rollbacks(http, rules == Rules.NEWEST, mappers, rollbacks));
-            checks.put(
-                    war, both(pool.isXa() ? withSaferDefaults(routes) : routes, http -> brokenCommits(http, breaks)));
+                    http -> routes(http, pool.isXa(), branches, most), http -> rollbacks(http, mappers, rollbacks));
+            checks.put(war, both(pool.isXa() ? withDefaults(routes) : routes, http -> brokenCommits(http, breaks)));
         }
     }
 
     /** Adds the routes of a program that was built with its runtime and its pool. */
     void addRoutes(int most) {
-        Check routes = both(
-                http -> routes(http, false, Optional.empty(), most), http -> rollbacks(http, true, Mappers.NONE, FEW));
-        checks.put(Applications.program().scenarios(), withSaferDefaults(routes));
+        Check routes =
+                both(http -> routes(http, false, Optional.empty(), most), http -> rollbacks(http, Mappers.NONE, FEW));
+        checks.put(Applications.program().scenarios(), withDefaults(routes));
     }
 
     /** Once for each server is enough. */
-    private Check withSaferDefaults(Check routes) {
+    private Check withDefaults(Check routes) {
         if (checksDefaults) {
             return routes;
         }
         checksDefaults = true;
-        return both(routes, http -> new SaferDefaults(http).breaches(!limits.contains(ServerLimit.NO_EJBS)));
+        return both(routes, http -> new DefaultRules(http).breaches(!limits.contains(ServerLimit.NO_EJBS)));
     }
 
     private static Check both(Check first, Check second) {
@@ -205,11 +192,10 @@ final class GuaranteeRun {
                 : shuffled.stream().limit(most).toList();
     }
 
-    private List<String> rollbacks(Http http, boolean hasSaferDefaults, Mappers mappers, int most) throws Exception {
+    private List<String> rollbacks(Http http, Mappers mappers, int most) throws Exception {
         List<Rollback> rollbacks = new ArrayList<>(Rollback.all());
         rollbacks.removeIf(rollback ->
                 !ONLY.test(rollback.toString()) || (rollback.needsEjbs() && limits.contains(ServerLimit.NO_EJBS)));
-        rollbacks.removeIf(rollback -> !hasSaferDefaults && rollback.needsSaferDefaults());
         Collections.shuffle(rollbacks, randomOfRollbacks);
         List<Rollback> sample = sample(rollbacks, most, it -> Covering.pairs(it.endpoint(), it.callee(), it.ending()));
         cases += sample.size();

@@ -110,7 +110,6 @@ class ServerGuaranteeIT {
         for (Pool pool : pools()) {
             run.addRoutes(pool, false, GuaranteeRun.ALL, Mappers.NONE);
         }
-        run.addRoutesAtOldestLevel(Pool.of(POSTGRESQL, false, true), GuaranteeRun.ALL, Mappers.NONE);
         run.addRoutes(Pool.of(POSTGRESQL, false, true).named("auto-commit"), true, SAMPLE, Mappers.GENERAL);
         run.addRoutes(
                 Pool.of(MARIADB, true, false).named("auto-commit"), true, SAMPLE, Mappers.GENERAL_AND_TRANSACTIONAL);
@@ -137,7 +136,6 @@ class ServerGuaranteeIT {
 
     private static void sample(GuaranteeRun run, Pool withoutXa) throws Exception {
         run.addRoutes(withoutXa, false, SAMPLE, Mappers.GENERAL);
-        run.addRoutesAtOldestLevel(Pool.of(POSTGRESQL, false, withoutXa.isOfServer()), SAMPLE, Mappers.GENERAL);
         run.addRoutes(Pool.of(MARIADB, true, false), false, SAMPLE, Mappers.NONE);
         run.assertNoBreach(Map.of());
     }

@@ -15,7 +15,6 @@ import io.idempotent.it.server.Http;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
-import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Jars;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.archive.Libraries;
@@ -70,7 +69,6 @@ class SessionBeanVerdictsIT {
                         "-XX:TieredStopAtLevel=1",
                         "-Dverdicts=" + verdicts,
                         "-Didempotent-junit.jpa=" + provider,
-                        "-D" + DefaultsLevel.SETTING + "=" + DefaultsLevel.NEWEST,
                         "-cp",
                         BuildOutputs.program(MODULE + "session-beans.jar") + File.pathSeparator
                                 + BuildOutputs.program(MODULE + "dependency") + "/*",

@@ -41,10 +41,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import static io.idempotent.testing.TestDatabase.POSTGRESQL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/**
- * A stop must not fail a call whose writes are safe, and must still roll back one whose writes are lost. With
- * {@code -Dguarantee.release}, the tests that end in "commits" pass on 1.7.0 and fail on 1.8.0.
- */
+/** A stop must not fail a call whose writes are safe, and must still roll back one whose writes are lost. */
 @Tag("slow")
 class UnharmedCallsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -20,7 +20,6 @@ import io.idempotent.it.archive.Applications;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.testing.Dashboards;
-import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Jdk;
 import org.assertj.core.api.SoftAssertions;
@@ -58,44 +57,30 @@ class QuarkusIT extends ServerSuite {
     @DisplayName("same responses with Jackson")
     @Tag("full-only")
     void sameResponsesWithJackson() {
-        assertSameResponsesWithJackson(DefaultsLevel.NEWEST);
-        assertSameResponsesWithJackson("1.0");
-    }
-
-    private void assertSameResponsesWithJackson(String level) {
         String[] methods = {"secured", "list", "response", "rest", "mapper"};
         try (QuarkusServer jackson = new QuarkusServer("Quarkus Jackson", Jdk.from(17), "jackson")) {
             jackson.start(
-                    Map.of(
-                            "IDEMPOTENT_DEFAULTS",
-                            level,
-                            "IDEMPOTENT_REDIS_ADDRESS",
-                            redis().address(),
-                            "IDEMPOTENT_REDIS_TIMEOUT",
-                            "PT5S"),
+                    Map.of("IDEMPOTENT_REDIS_ADDRESS", redis().address(), "IDEMPOTENT_REDIS_TIMEOUT", "PT5S"),
                     Applications.program().all());
             Http http = new Http(jackson.address(Applications.program().scenarios()));
 
             assertThat(jackson.log())
                     .doesNotContain("IDEMPOTENT-451")
                     .containsOnlyOnce("IDEMPOTENT-480 net.gateway.Redactions$Blanking");
-            ResponseComparison declared =
-                    new ResponseComparison(http, level, "declared", List.of("optional", "argument"));
-            ResponseComparison xml = new ResponseComparison(http, level, "xml", List.of("optional", "argument"));
+            ResponseComparison declared = new ResponseComparison(http, "declared", List.of("optional", "argument"));
+            ResponseComparison xml = new ResponseComparison(http, "xml", List.of("optional", "argument"));
             assertAll(
-                    () -> xml.assertSame(true, "entity", "response", "element", "unannotated"),
-                    () -> xml.assertSame(false, "callback", "cursor"),
-                    () -> ResponseComparison.assertStandardShapes(http, level),
-                    () -> declared.assertSame(true, "created"),
+                    () -> xml.assertSame("entity", "response", "element", "unannotated", "callback", "cursor"),
+                    () -> ResponseComparison.assertStandardShapes(http),
+                    () -> declared.assertSame("created"),
                     () -> declared.assertRetries("created"),
-                    () -> new ResponseComparison(http, level, "jackson", ResponseComparison.KEY_TYPES)
-                            .assertSame(true, methods),
-                    () -> new ResponseComparison(http, level, "annotated", ResponseComparison.KEY_TYPES)
-                            .assertSame(true, "response", "view", "custom"),
-                    () -> new ResponseComparison(http, level, "class-view", ResponseComparison.KEY_TYPES)
-                            .assertSame(true, "entity", "response"),
-                    () -> new ResponseComparison(http, level, "uni", List.of("header", "optional", "token", "argument"))
-                            .assertSame(true, methods));
+                    () -> new ResponseComparison(http, "jackson", ResponseComparison.KEY_TYPES).assertSame(methods),
+                    () -> new ResponseComparison(http, "annotated", ResponseComparison.KEY_TYPES)
+                            .assertSame("response", "view", "custom"),
+                    () -> new ResponseComparison(http, "class-view", ResponseComparison.KEY_TYPES)
+                            .assertSame("entity", "response"),
+                    () -> new ResponseComparison(http, "uni", List.of("header", "optional", "token", "argument"))
+                            .assertSame(methods));
             assertThat(jackson.log()).doesNotContain("ImportMapper");
         }
     }

@@ -24,19 +24,19 @@ import org.assertj.core.api.SoftAssertions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Compares the responses of the same methods with and without the annotation: status, headers and bytes. */
-record ResponseComparison(Http http, String level, String resource, List<String> keyTypes) {
+record ResponseComparison(Http http, String resource, List<String> keyTypes) {
     static final List<String> KEY_TYPES = List.of("header", "optional", "token", "argument", "claimed");
 
     private static final String KEY = "Idempotency-Key";
 
     /** The ways to shape a response that every runtime has. */
-    static void assertStandardShapes(Http http, String level) {
-        ResponseComparison shapes = new ResponseComparison(http, level, "shapes", KEY_TYPES);
-        shapes.assertSame(true, "entity", "list", "response", "generic", "text", "intercepted", "undeclared");
-        shapes.assertSame(false, "stream", "asked", "view", "viewResponse");
-        new ResponseComparison(http, level, "shapes", List.of("header", "argument", "claimed"))
+    static void assertStandardShapes(Http http) {
+        ResponseComparison shapes = new ResponseComparison(http, "shapes", KEY_TYPES);
+        shapes.assertSame("entity", "list", "response", "generic", "text", "intercepted", "undeclared");
+        shapes.assertSame("stream", "asked", "view", "viewResponse");
+        new ResponseComparison(http, "shapes", List.of("header", "argument", "claimed"))
                 .assertRetries("entity", "view", "flagged", "filterStream", "interceptorStream");
-        new ResponseComparison(http, level, "shapes", List.of("header", "argument")).assertRetries("stream");
+        new ResponseComparison(http, "shapes", List.of("header", "argument")).assertRetries("stream");
         shapes.assertForAnotherUser(true, "intercepted", "entity");
         shapes.assertForAnotherUser(false, "asked", "view");
     }
@@ -107,10 +107,10 @@ record ResponseComparison(Http http, String level, String resource, List<String>
     }
 
     /**
-     * A response that does not survive a crash after the commit must be gone then. The node survives that staged crash, so
-     * exact replay takes it for a filter that has thrown, and rebuilds no response at all.
+     * Also stages a crash after the commit. The node survives it, so exact replay takes it for a filter that has thrown,
+     * and rebuilds no response.
      */
-    void assertSame(boolean survivesCrash, String... methods) {
+    void assertSame(String... methods) {
         SoftAssertions.assertSoftly(all -> {
             for (String method : methods) {
                 String plain = seen(http.call(path("plain", method)));
@@ -127,7 +127,7 @@ record ResponseComparison(Http http, String level, String resource, List<String>
                     String retry = afterCrash(path(keyType, method), key(keyType));
                     all.assertThat(retry)
                             .as("%s after a crash", path(keyType, method))
-                            .contains(survivesCrash && level.equals("1.0") ? unframed(plain) : "answer-gone");
+                            .contains("answer-gone");
                 }
             }
         });

@@ -23,11 +23,10 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 /** Checks the HTTP settings from a config source that Quarkus reads only at run time. */
 final class RunTimeSettings {
     static final String SETTINGS = """
-            idempotent.defaults=1.2
+            idempotent.http.recognize-retries=false
             idempotent.http.allow-anonymous=true
             idempotent.http.key-header=X-Key
-            idempotent.http.strict=true
-            idempotent.http.max-body=2000
+            idempotent.max-result=2000
             idempotent.http.max-request-body=100
             idempotent.http.problem-base=https://shop.example/idempotent/problems/
             idempotent.http.operators-role=tester
@@ -62,9 +61,9 @@ final class RunTimeSettings {
         Map<String, String> key = quoted(fresh());
         assertSameResponse(http.call("settings/optional", key), http.call("settings/optional", key), 200);
 
-        HttpResponse<byte[]> unquoted = http.call("settings/optional", Map.of("X-Key", fresh()));
-        assertThat(unquoted.statusCode()).isEqualTo(400);
-        assertThat(Http.text(unquoted)).contains("https://shop.example/");
+        HttpResponse<byte[]> withoutKey = http.call("settings/large", Map.of("Idempotency-Key", fresh()));
+        assertThat(withoutKey.statusCode()).isEqualTo(400);
+        assertThat(Http.text(withoutKey)).contains("https://shop.example/");
     }
 
     private static void assertLimits(Http http) throws Exception {
@@ -93,7 +92,7 @@ final class RunTimeSettings {
         assertSameResponse(http.call("settings/token", quoted(token)), http.call("settings/token", quoted(token)), 200);
     }
 
-    /** The level tells anonymous callers apart by the headers that they sent, even if a filter removes one. */
+    /** Anonymous callers are told apart by the headers that they sent, even if a filter removes one. */
     private static void assertAnonymousCallersDiffer(Http http) {
         String path = "settings/masked/" + fresh();
         Map<String, String> partner = Map.of("X-Stranger", "1", "X-Partner", "1");

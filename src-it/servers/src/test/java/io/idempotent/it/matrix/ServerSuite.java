@@ -28,7 +28,6 @@ import io.idempotent.it.server.BuildOutputs;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.ServerUnderTest;
-import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
@@ -188,7 +187,7 @@ public abstract class ServerSuite implements Reported {
     @Order(3)
     @DisplayName("same responses as without the annotation")
     void sameResponses() {
-        ResponseComparison.assertStandardShapes(http(), DefaultsLevel.NEWEST);
+        ResponseComparison.assertStandardShapes(http());
     }
 
     @Test
@@ -731,7 +730,6 @@ public abstract class ServerSuite implements Reported {
         assertThat(server.log())
                 .containsPattern(
                         "Idempotent \\d\\S+ started with \\d\\d+ operations. Stores: (H2|Apache Derby) \\d.*; Redis at ")
-                .doesNotContain("This application runs with the defaults of")
                 .doesNotContain("IDEMPOTENT-392")
                 .doesNotContainPattern("WELD-000411.*io\\.idempotent\\.(internal|jaxrs)");
         if (applications.hasSample()) {

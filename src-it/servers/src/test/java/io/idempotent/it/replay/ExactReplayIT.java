@@ -29,7 +29,10 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Runs the generated test of hidden fields in real servers, with {@code idempotent.defaults=1.2}. */
+/**
+ * Runs the generated test of hidden fields in real servers, with {@code idempotent.http.recognize-retries=false}.
+ * {@link OrdinaryRetriesIT} runs it with the default.
+ */
 @Tag("slow")
 public class ExactReplayIT {
     /** This list adds the providers that the scenarios register for every method, which hide nothing. */
@@ -81,8 +84,8 @@ public class ExactReplayIT {
                 server) {
             server.start(
                     Map.of(
-                            "IDEMPOTENT_DEFAULTS",
-                            "1.2",
+                            "IDEMPOTENT_HTTP_RECOGNIZE_RETRIES",
+                            "false",
                             HiddenFieldCases.CLAIM_SETTING
                                     .replaceAll("\\W", "_")
                                     .toUpperCase(Locale.ROOT),
@@ -94,7 +97,7 @@ public class ExactReplayIT {
                             "IDEMPOTENT_REDIS_TIMEOUT",
                             "PT5S"),
                     List.of(application));
-            HiddenFieldCases cases = new HiddenFieldCases(new Client(server, application));
+            HiddenFieldCases cases = new HiddenFieldCases(new Client(server, application), false);
 
             assertThat(HiddenFieldCases.cases(STEP)).flatMap(cases::breaches).isEmpty();
         }

@@ -27,7 +27,6 @@ import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerUnderTest;
-import io.idempotent.testing.DefaultsLevel;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Soak;
@@ -66,7 +65,7 @@ class OrdinaryRetriesIT {
                     .flatMap(new OrdinaryCases(client(server, other), server::log)::breaches)
                     .isEmpty();
             assertThat(HiddenFieldCases.xmlCases(STEP))
-                    .flatMap(new HiddenFieldCases(client(server, one), DefaultsLevel.NEWEST)::breaches)
+                    .flatMap(new HiddenFieldCases(client(server, one))::breaches)
                     .isEmpty();
         }
     }
@@ -110,7 +109,7 @@ class OrdinaryRetriesIT {
         assertThat(firsts).flatMap(cases::breaches).isEmpty();
         assertThat(HiddenFieldCases.xmlCases(STEP))
                 .filteredOn(OrdinaryRetriesIT::appliesToQuarkus)
-                .flatMap(new HiddenFieldCases(client(server, application), DefaultsLevel.NEWEST)::breaches)
+                .flatMap(new HiddenFieldCases(client(server, application))::breaches)
                 .isEmpty();
         return firsts;
     }
@@ -139,7 +138,7 @@ class OrdinaryRetriesIT {
                 .flatMap(first -> cases.alterations(first, "bob"))
                 .isEmpty();
         assertThat(HiddenFieldCases.cases(STEP))
-                .flatMap(new HiddenFieldCases(client, DefaultsLevel.NEWEST)::breaches)
+                .flatMap(new HiddenFieldCases(client)::breaches)
                 .isEmpty();
         return firsts;
     }

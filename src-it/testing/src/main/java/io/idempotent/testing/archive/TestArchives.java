@@ -5,7 +5,6 @@ package io.idempotent.testing.archive;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-import io.idempotent.testing.DefaultsLevel;
 import org.jboss.shrinkwrap.api.Archive;
 import org.jboss.shrinkwrap.api.Filters;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
@@ -28,9 +27,9 @@ public final class TestArchives {
         return libraries.addTo(ShrinkWrap.create(WebArchive.class)).addAsResource(settings(settings), SETTINGS);
     }
 
-    /** Returns a properties file with the README's level, followed by these lines, which can name another level. */
+    /** Returns a properties file with these lines. */
     public static Asset settings(String... lines) {
-        return new StringAsset(DefaultsLevel.SETTING + "=" + DefaultsLevel.NEWEST + "\n" + String.join("\n", lines));
+        return new StringAsset(String.join("\n", lines));
     }
 
     /** Reads a jar, a WAR or a directory. */

@@ -23,7 +23,7 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 
-/** Plain {@code @Transactional} and {@code @Idempotent}, for {@code idempotent.defaults=1.1}. */
+/** Has plain {@code @Transactional} and {@code @Idempotent}, so the default rules decide what commits. */
 @Path("defaults")
 @ApplicationScoped
 @Produces("text/plain")

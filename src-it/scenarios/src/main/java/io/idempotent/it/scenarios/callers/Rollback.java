@@ -125,13 +125,6 @@ public record Rollback(Endpoint endpoint, Callee callee, Ending ending) {
         return endpoint.name().startsWith("EJB") || has(Callee.EJB);
     }
 
-    /** With the defaults of 1.0, the library does not ask the container whether a {@code REQUIRED} EJB has its own transaction. */
-    public boolean needsSaferDefaults() {
-        return has(Callee.EJB)
-                && !hasTransactionalEndpoint()
-                && has(Ending.RETURNS_429, Ending.RETURNS_502, Ending.RETURNS_503);
-    }
-
     public boolean hasTransactionalEndpoint() {
         return !endpoint.name().startsWith("PLAIN");
     }

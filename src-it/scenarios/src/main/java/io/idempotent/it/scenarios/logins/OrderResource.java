@@ -36,12 +36,6 @@ public class OrderResource {
     }
 
     @POST
-    @Path("pause")
-    public void pause() {
-        Orders.pause();
-    }
-
-    @POST
     @Path("unannotated/header")
     @Transactional
     @Idempotent(name = "unannotated-header", type = KeyType.HEADER)

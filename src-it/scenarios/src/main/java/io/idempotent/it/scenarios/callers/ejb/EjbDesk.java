@@ -10,7 +10,7 @@ import jakarta.inject.Named;
 import io.idempotent.Idempotent;
 import io.idempotent.it.scenarios.callers.Failures;
 
-/** An EJB for {@code idempotent.defaults=1.1}, which Java code calls. */
+/** An EJB under the default rules, which Java code calls. */
 @Stateless
 @Named("ejb")
 public class EjbDesk implements Failures.Desk {

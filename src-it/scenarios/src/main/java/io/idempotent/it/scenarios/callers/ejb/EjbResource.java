@@ -15,7 +15,7 @@ import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.it.scenarios.callers.Failures;
 
-/** An EJB for {@code idempotent.defaults=1.1}, which serves requests. */
+/** An EJB under the default rules, which serves requests. */
 @Stateless
 @Path("defaults-ejb")
 @Produces("text/plain")

@@ -11,15 +11,15 @@ import java.util.stream.Stream;
 import io.idempotent.it.server.Http;
 import org.assertj.core.api.SoftAssertions;
 
-/** Checks what {@code idempotent.defaults=1.1} needs from a server: its transactions, its EJBs and its threads. */
-final class SaferDefaults {
+/** Checks what the default rules for rollbacks and waiting need from a server: its transactions, its EJBs and its threads. */
+final class DefaultRules {
     private static final int MOST_WAITING = 64;
     private static final int SURPLUS = 4;
 
     private final Http http;
     private final SoftAssertions softly = new SoftAssertions();
 
-    SaferDefaults(Http http) {
+    DefaultRules(Http http) {
         this.http = http;
     }
 
