@@ -482,7 +482,7 @@ public class XmlReplayTest {
         Map<String, String> settings = Map.of(RetryNode.RECOGNIZE_RETRIES, String.valueOf(recognizesRetries));
         try (RetryNode node = new RetryNode(settings, Hirings.class, Hiders.class, Disturbances.class)) {
             assertThat(HiddenFieldCases.xmlCases(1))
-                    .flatMap(new HiddenFieldCases(node, recognizesRetries ? "1.3" : "1.2")::breaches)
+                    .flatMap(new HiddenFieldCases(node, recognizesRetries)::breaches)
                     .isEmpty();
         }
     }
@@ -490,7 +490,7 @@ public class XmlReplayTest {
     @Test
     void hiddenField_staysHidden_afterACrash() throws Exception {
         try (RetryNode node = new RetryNode(FOR_CRASHES, Hirings.class, Hiders.class, Disturbances.class)) {
-            assertThat(new HiddenFieldCases(node, "1.3").findXmlLeaksAfterCrash(node::saveNewestRecord))
+            assertThat(new HiddenFieldCases(node).findXmlLeaksAfterCrash(node::saveNewestRecord))
                     .isEmpty();
             assertThat(node.log()).containsPattern("IDEMPOTENT-482.*warning 480 names.*Masking");
         }
