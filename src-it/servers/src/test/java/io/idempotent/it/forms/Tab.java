@@ -122,13 +122,6 @@ record Tab(Browser browser, Form form, Network network, RunningShop shop) {
         return this;
     }
 
-    Tab pressAndLoseResponse(String id) {
-        network.losesResponses = true;
-        press(id);
-        network.losesResponses = false;
-        return this;
-    }
-
     /** Clicks an Ajax button that orders nothing, and must replace the order's form. */
     Tab redrawBy(String id) {
         markPage();
