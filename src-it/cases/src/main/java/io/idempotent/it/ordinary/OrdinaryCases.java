@@ -54,7 +54,8 @@ public final class OrdinaryCases {
             return key == Key.EXPRESSION || key == Key.ALLOWING_EXPRESSION;
         }
 
-        boolean demandsAllow() {
+        /** Returns whether its retries may be rejected, because its method lacks {@code anonymous = ALLOW}. */
+        public boolean demandsAllow() {
             return key == Key.EXPRESSION && user.isEmpty() && (filter == Filter.BODY_LOG || filter == Filter.ENVELOPE);
         }
     }
