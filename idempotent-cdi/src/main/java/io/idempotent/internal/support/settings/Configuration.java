@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -99,6 +100,22 @@ public final class Configuration {
     /** Returns what MicroProfile Config has under exactly this name. */
     Optional<String> expand(String written) {
         return config.getOptionalValue(written, String.class);
+    }
+
+    boolean expandsVariables() {
+        return config.getOptionalValue(Config.PROPERTY_EXPRESSIONS_ENABLED, Boolean.class)
+                .orElse(true);
+    }
+
+    /** Returns a variable's value before it is expanded. Unlike a setting, a variable has only its exact name. */
+    Optional<String> rawValueOf(Variable variable) {
+        List<String> names = Stream.concat(
+                        profiles().stream().map(profile -> "%" + profile + "." + variable.name()),
+                        Stream.of(variable.name()))
+                .toList();
+        return StreamSupport.stream(sources().spliterator(), false)
+                .flatMap(source -> names.stream().flatMap(name -> Stream.ofNullable(source.getValue(name))))
+                .findFirst();
     }
 
     private Optional<Line> lineInEffect(String setting) {

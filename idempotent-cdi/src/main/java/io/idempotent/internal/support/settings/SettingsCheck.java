@@ -84,7 +84,7 @@ public final class SettingsCheck {
         List<SettingName> active = configuration.activeNames();
         List<Problem> problems = new ArrayList<>();
         for (SettingName name : configuration.names()) {
-            if (letters.contains(name.letters()) || !isMeantAsSetting(name)) {
+            if (letters.contains(name.letters()) || !isMeantAsSetting(name) || isVariable(name)) {
                 continue;
             }
             if (active.contains(name)) {
@@ -96,10 +96,18 @@ public final class SettingsCheck {
         return problems;
     }
 
+    /** Returns whether a setting or override takes its value from this name. */
+    private boolean isVariable(SettingName name) {
+        return configuration.activeNames().stream()
+                .flatMap(setting -> configuration.rawValue(setting.text()).stream())
+                .flatMap(rawValue -> Variable.findIn(rawValue).stream())
+                .anyMatch(variable -> variable.name().equals(name.text()));
+    }
+
     private static boolean isMeantAsSetting(SettingName name) {
         boolean isOfThisLibrary = OF_THIS_LIBRARY.matcher(name.text()).matches()
                 && !OF_A_CLASS.matcher(name.text()).matches();
-        return (isOfThisLibrary || Overrides.hasDocumentedForm(name))
+        return (isOfThisLibrary || Overrides.endsWithAttribute(name))
                 && Overrides.attribute(name).isEmpty();
     }
 

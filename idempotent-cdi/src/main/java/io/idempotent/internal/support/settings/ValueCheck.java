@@ -6,16 +6,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import io.idempotent.internal.support.settings.Configuration.Line;
 
 /** Finds the reasons why a setting that is configured has no usable value. No message shows a value. */
 final class ValueCheck {
-    /** Matches a variable without a default. An empty default, as in <code>${NAME:}</code>, unsets a value on purpose. */
-    private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^:{}]+)}");
-
     private final Configuration configuration;
     private final OwnNames own;
     private final List<String> profiles;
@@ -53,11 +50,9 @@ final class ValueCheck {
      */
     private Optional<Problem> conflict(String setting, List<List<Line>> lines) {
         return lines.stream()
-                .filter(rank -> rank.stream()
-                                .map(line -> line.rawValue().strip())
-                                .distinct()
-                                .count()
-                        > 1)
+                .filter(rank -> differIn(rank, line -> line.rawValue().strip()))
+                .filter(rank ->
+                        differIn(rank, line -> configuration.expand(line.name().written())))
                 .filter(rank -> rank.equals(lines.get(0)) || rank.stream().allMatch(line -> own.contains(line.name())))
                 .findFirst()
                 .map(rank -> new Problem(
@@ -70,30 +65,34 @@ final class ValueCheck {
                                 + ". Letter case and separators do not count, so keep only one of them"));
     }
 
-    /** MicroProfile Config reports a value with an undefined variable as unset, so the default would apply. */
+    private static boolean differIn(List<Line> lines, Function<Line, ?> value) {
+        return lines.stream().map(value).distinct().count() > 1;
+    }
+
+    /** An undefined variable unsets the whole value, so the default would apply. Payara leaves out only the variable. */
     private Optional<Problem> undefined(String setting, Line inEffect) {
-        boolean isUnset = configuration
-                .expandedValue(setting)
-                .filter(value -> !value.isBlank())
-                .isEmpty();
-        if (!isUnset || !namesUndefinedVariable(inEffect.rawValue(), new HashSet<>())) {
+        if (!configuration.expandsVariables() || !hasUndefinedVariable(inEffect.rawValue(), new HashSet<>())) {
             return Optional.empty();
         }
         return Optional.of(new Problem(
                 Message.UNDEFINED_VARIABLE,
                 setting,
-                "names an undefined variable. Define the variable, or give it a default, as in ${NAME:value}. An empty"
-                        + " default leaves the setting unset on purpose"));
+                "names an undefined variable. Define the variable, or give it a default, as in ${NAME:value}. To leave the"
+                        + " setting unset, make ${NAME:} its whole value"));
     }
 
-    private boolean namesUndefinedVariable(String rawValue, Set<String> seen) {
-        return VARIABLE.matcher(rawValue)
-                .results()
-                .map(variable -> variable.group(1))
-                .filter(seen::add)
-                .anyMatch(variable -> configuration
-                        .rawValue(variable)
-                        .map(value -> namesUndefinedVariable(value, seen))
-                        .orElse(true));
+    private boolean hasUndefinedVariable(String rawValue, Set<Variable> seen) {
+        return Variable.findIn(rawValue).stream().filter(seen::add).anyMatch(variable -> isUndefined(variable, seen));
+    }
+
+    private boolean isUndefined(Variable variable, Set<Variable> seen) {
+        Optional<String> rawValue = configuration.rawValueOf(variable);
+        if (rawValue.isEmpty() && configuration.expand(variable.name()).isPresent()) {
+            // The server has computed a value that no source has.
+            return false;
+        }
+        return rawValue.or(variable::fallback)
+                .map(value -> hasUndefinedVariable(value, seen))
+                .orElse(true);
     }
 }

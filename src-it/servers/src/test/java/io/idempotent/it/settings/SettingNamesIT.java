@@ -47,6 +47,7 @@ class SettingNamesIT {
             %other.idempotent.max-result=${UNSET}
             io.idempotent.it.settings.Counter.dotted.Idempotent.whenSucceeded=${AGAIN}
             AGAIN=RUN_AGAIN
+            idempotent.redis.key-prefix=shop-${MP_CONFIG_PROFILE}-${AGAIN}-${UNSET:}:
             io.idempotent.it.settings.Counter/profiled/Idempotent/whenSucceeded=REPLAY
             %live.io.idempotent.it.settings.Counter/profiled/idempotent/when-succeeded=RUN_AGAIN
             io.idempotent.it.settings.Counter/variable/Idempotent/whenSucceeded=REPLAY
@@ -59,6 +60,8 @@ class SettingNamesIT {
             idempotent.laese=1m
             Counter/dotted/Idempotent/retention=90d
             idempotent.sql.retention=${UNSET}
+            idempotent.redis.key-prefix=shop-${UNSET}:
+            idempotent.sql.table-prefix=${IDEMPOTENT_SQL_TABLE_PREFIX}
             idempotent.records.storeKeys=false
             idempotent.records.store-keys=true
             """ + new String("idempotent.http.operators-role=admin\r\n".getBytes(UTF_16LE), UTF_8);
@@ -68,6 +71,8 @@ class SettingNamesIT {
             "IDEMPOTENT-369 idempotent.laese:",
             "IDEMPOTENT-180 Counter:",
             "IDEMPOTENT-692 idempotent.sql.retention:",
+            "IDEMPOTENT-692 idempotent.redis.key-prefix:",
+            "IDEMPOTENT-692 idempotent.sql.table-prefix:",
             "IDEMPOTENT-883 idempotent.records.store-keys:",
             "IDEMPOTENT-201 setting idempotent.http.operators-role:");
 
