@@ -18,19 +18,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Advisory locks are global to a PostgreSQL database, whose schemas can each have the tables. */
 @OnDatabases(TestDatabase.POSTGRESQL)
 class TwoSchemasTest extends AbstractSqlTest {
-    /** The lock that a claim of format 2 takes. */
-    private static final String EARLIER_LOCK = """
-            SELECT CAST(pg_try_advisory_xact_lock(
-                CAST(CAST('x' || ENCODE(SUBSTRING(CAST(? AS BYTEA) FROM 1 FOR 8), 'hex') AS BIT(64)) AS BIGINT)) AS INTEGER)""";
-
     private final Digest digest = anyDigest();
 
     private Acquisition claim(SqlStore node) {
         return node.claim(reservation(digest), keep("gone"));
-    }
-
-    private boolean earlierReleaseGetsTheKey() {
-        return server().number(EARLIER_LOCK, digest.value().toArray()) == 1;
     }
 
     private void anotherTransactionClaims() throws Exception {
@@ -56,7 +47,7 @@ class TwoSchemasTest extends AbstractSqlTest {
     }
 
     @Test
-    void claimWithATablePrefix_ignoresTheLockOfAnEarlierRelease_andExcludesItsOwnDuplicate() throws Exception {
+    void claimWithATablePrefix_excludesOnlyItsOwnDuplicate() throws Exception {
         SqlDatabase prefixed = fixture.database(SqlFixture.SHORT_TIMEOUTS);
         prefixed.useTables(TableNames.with(new TablePrefix("shop_")));
         assertThat(SqlFixture.schemaOf(prefixed).apply(SchemaMode.CREATE)).isEmpty();
@@ -65,25 +56,8 @@ class TwoSchemasTest extends AbstractSqlTest {
             assertThat(claim(new SqlStore(prefixed))).isInstanceOf(Acquisition.Acquired.class);
         });
 
-        assertThat(earlierReleaseGetsTheKey()).isTrue();
+        server().inTransactionThatRollsBack(() -> assertThat(claim(store)).isInstanceOf(Acquisition.Acquired.class));
         server().inTransactionThatRollsBack(
                         () -> assertThat(claim(new SqlStore(prefixed))).isInstanceOf(Acquisition.InProgress.class));
-    }
-
-    @Test
-    void claim_excludesANodeOfAnEarlierRelease() throws Exception {
-        anotherTransactionClaims();
-
-        assertThat(earlierReleaseGetsTheKey()).isFalse();
-    }
-
-    @Test
-    void nodeOfAnEarlierRelease_excludesAClaim() throws Exception {
-        other.runs(() -> {
-            server().userTransaction().begin();
-            assertThat(earlierReleaseGetsTheKey()).isTrue();
-        });
-
-        server().inTransactionThatRollsBack(() -> assertThat(claim(store)).isInstanceOf(Acquisition.InProgress.class));
     }
 }
