@@ -14,6 +14,7 @@
     <exclude name="io.idempotent.jaxrs.WrongResources$ReadingByServlet"/>
     <exclude name="io.idempotent.jaxrs.WrongResources$Many"/>
     <exclude name="io.idempotent.jaxrs.WithoutScopeTest$CallingItself"/>
+    <exclude name="io.idempotent.jaxrs.requests.LargeAndMarkedBodiesTest$LaterImports"/>
     <exclude name="io.idempotent.jaxrs.fixtures.RightsDesk$Authorizer">
       <if-system-property name="tests.without-authorizer"/>
     </exclude>
