@@ -40,6 +40,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.Response;
@@ -151,20 +152,35 @@ public class XmlReplayTest {
         }
     }
 
+    /** Binds {@link Greeting}. */
+    @NameBinding
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Greeted {}
+
+    /** Gives {@link Personal} the current caller. */
+    @Provider
+    @Greeted
+    public static class Greeting implements ContainerRequestFilter {
+        @Override
+        public void filter(ContainerRequestContext request) {
+            Personal.USER.set(request.getSecurityContext().getUserPrincipal().getName());
+        }
+    }
+
     /** Binds {@link Locating}. */
     @NameBinding
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Located {}
 
-    /** Needs the entity's class, and shows whether a retry has the response that was sent. */
+    /** Needs the entity's class. */
     @Provider
     @Located
     @RepeatableProvider
     public static class Locating implements ContainerResponseFilter {
         @Override
         public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-            if (response.getEntity() instanceof Receipt) {
-                response.getHeaders().putSingle("Location", "urn:uuid:" + UUID.randomUUID());
+            if (response.getEntity() instanceof Receipt receipt) {
+                response.getHeaders().putSingle("Location", "urn:uuid:" + receipt.id);
             }
         }
     }
@@ -180,6 +196,7 @@ public class XmlReplayTest {
     @Transactional
     public static class Greetings {
         @POST
+        @Greeted
         @Idempotent(key = "#{id}")
         public Response greet(@HeaderParam(KEY) String id) {
             return Response.ok(new Personal()).build();
@@ -381,9 +398,8 @@ public class XmlReplayTest {
         }
     }
 
-    /** During a rolling upgrade, a node of release 1.8.0 could not build the replay from the draft. */
     @Test
-    void entityThatAFilterNeeds_isStoredAsItWasSent() throws Exception {
+    void entityThatAFilterNeeds_isRestoredForIt() throws Exception {
         try (RetryNode node = startOrders()) {
             String key = UUID.randomUUID().toString();
             String first = send(node, "located", key).join();
@@ -392,14 +408,13 @@ public class XmlReplayTest {
         }
     }
 
-    /** During a rolling upgrade, a node of release 1.8.0 would send the first caller's body instead of rebuilding it. */
     @Test
-    void entityThatOnlyJaxbWritesForItsCaller_isNotRebuiltForAnother() throws Exception {
+    void entityThatOnlyJaxbWritesForItsCaller_isRebuiltForAnother() throws Exception {
         try (RetryNode node = startOrders()) {
             String first = greet(node, "alice");
 
-            assertThat(greet(node, "alice")).isEqualTo(first).contains("Hello");
-            assertThat(greet(node, "bob")).contains("answer-gone");
+            assertThat(greet(node, "alice")).isEqualTo(first).contains("Hello alice");
+            assertThat(greet(node, "bob")).contains("Hello bob").doesNotContain("alice");
         }
     }
 
