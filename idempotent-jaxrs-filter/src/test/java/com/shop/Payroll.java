@@ -179,7 +179,7 @@ public abstract class Payroll {
     @Path("payroll/argument")
     @ApplicationScoped
     @Transactional
-    @Idempotent(key = "#{id}", replayOn = Declined.class)
+    @Idempotent(key = "#{id}", replayOn = Declined.class, shared = true)
     public static class ByArgument extends Payroll {}
 
     @Path("payroll/async")

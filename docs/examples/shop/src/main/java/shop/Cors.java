@@ -11,7 +11,7 @@ import io.idempotent.jaxrs.RepeatableProvider;
 
 /**
  * Lets a page from another origin send a key, and see that a response is a replay. The filter is repeatable because it
- * only adds headers, so the library need not store each response a second time.
+ * only adds headers, so the commit can store each response.
  *
  * <p>Only one-time tokens need {@code X-Requested-With}. That header protects against CSRF, so allow it only for
  * origins that you trust.

@@ -2,10 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package shop;
 
-import io.idempotent.jaxrs.RepeatableProvider;
-
 /** The price of an order, and what the order costs the shop. Filters hide the cost from customers. */
-@RepeatableProvider
 public record Quote(int price, Integer cost) {
     Quote withoutCost() {
         return new Quote(price, null);

@@ -39,7 +39,7 @@ public class QuoteResource {
     @Path("by-role/{order}")
     @StaffFilter.CostForStaff
     @Transactional
-    @Idempotent(name = "quote-by-role", key = "#{order}")
+    @Idempotent(name = "quote-by-role", key = "#{order}", shared = true)
     public Quote quoteByRole(@PathParam("order") String order) {
         return calculate(order);
     }

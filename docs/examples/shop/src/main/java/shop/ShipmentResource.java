@@ -16,16 +16,13 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 
 import io.idempotent.Idempotent;
-import io.idempotent.jaxrs.RepeatableProvider;
 
-/** Returns records under a key expression. They only hold values, so a replay can serialize them again. */
+/** Returns records under a key expression. */
 @Path("shipments")
 @RequestScoped
 public class ShipmentResource {
-    @RepeatableProvider
     public record Shipment(String trackingNumber, List<Line> lines) {}
 
-    @RepeatableProvider
     public record Line(String article, int quantity) {}
 
     private static final BigDecimal POSTAGE = BigDecimal.valueOf(5);

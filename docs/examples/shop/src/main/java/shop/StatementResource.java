@@ -31,7 +31,8 @@ public class StatementResource {
     @Transactional
     @Idempotent(
             name = "issue-statement",
-            key = {"#{customer}", "#{month}"})
+            key = {"#{customer}", "#{month}"},
+            shared = true)
     public String issue(
             @PathParam("customer") String customer, @PathParam("month") String month, @Context SecurityContext caller) {
         if (!maySee(caller, customer)) {

@@ -208,10 +208,10 @@ class HttpIT extends AbstractShopIT {
 
                 {"price":100}
                 """);
-        assertProblem(409, "answer-gone", postAs(SAM, "quotes/SO-7", ""));
+        assertProblem(409, "not-allowed", postAs(SAM, "quotes/SO-7", ""));
 
         assertThat(database.storedResults())
-                .as("the result, and then the sent response")
+                .as("the commit, and then the sent response")
                 .isEqualTo(storedBefore + 2);
         assertRunsAndReplays(200, postAs(SAM, "quotes/SO-8", ""));
         assertThat(List.of(rows("SO-7"), rows("SO-8"))).containsOnly(1);

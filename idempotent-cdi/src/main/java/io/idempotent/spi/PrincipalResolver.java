@@ -7,10 +7,13 @@ import java.util.Optional;
 import io.idempotent.Idempotent;
 
 /**
- * Identifies the caller, if keys are scoped to callers ({@link Idempotent#includePrincipal()}). Use what the server has
- * authenticated, such as the security context, never what the caller sent. An application provides the resolver as a
- * CDI bean; without one, the container's {@code java.security.Principal} or the request's {@code SecurityContext}
- * is used. If the resolver throws an exception, the call fails.
+ * Identifies the caller, who owns the keys of {@link Idempotent#includePrincipal()} and of HTTP headers, and to whom a
+ * stored result goes back. Use what the server has authenticated, such as the security context, never what the caller
+ * sent. An application provides the resolver as a CDI bean; without one, the request's {@code SecurityContext} or the
+ * container's {@code java.security.Principal} is used.
+ *
+ * <p>The resolver is asked before each call that can store a result, also in a job and in the caller's transaction.
+ * If it throws, a call that needs the caller for its key fails, and any other call goes on without its name.
  */
 public interface PrincipalResolver {
 

@@ -7,7 +7,8 @@ import java.lang.reflect.Method;
 import jakarta.ws.rs.container.ContainerRequestContext;
 
 /**
- * Decides whether a caller may get a replayed response. The resource method does not run for a replay, so its own
+ * Rejects a replay that the library would give. It cannot grant one: another caller gets a response only from a
+ * {@code shared} operation. The resource method does not run for a replay, so its own
  * permission checks are skipped. The library checks {@code @RolesAllowed} and {@code @DenyAll} even without an
  * authorizer. Provide the authorizer as a CDI bean. Implementations must be thread-safe.
  */

@@ -25,6 +25,7 @@ import io.idempotent.KeyInvalidException;
 import io.idempotent.KeyReusedException;
 import io.idempotent.Refusal;
 import io.idempotent.junit.IdempotentTest;
+import io.idempotent.testkit.Callers;
 import io.idempotent.testkit.Deliveries;
 import io.idempotent.testkit.TestRecords;
 import org.junit.jupiter.api.Nested;
@@ -77,6 +78,15 @@ class AnnotationTest {
 
         assertNotEquals(first, topUps.credit(new TopUp("P-2", "alice", 500)));
         assertEquals(2, ledger.rows("alice"));
+    }
+
+    @Test
+    void receipt_goesBackOnlyToItsCaller() throws Exception {
+        Receipt first = Callers.asUser("alice", () -> topUps.credit(TOP_UP));
+
+        var ofBob = assertThrows(IdempotencyException.class, () -> Callers.asUser("bob", () -> topUps.credit(TOP_UP)));
+        assertEquals(Refusal.NOT_ALLOWED, ofBob.refusal());
+        assertEquals(first, Callers.asUser("alice", () -> topUps.credit(TOP_UP)));
     }
 
     @Test

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -21,6 +20,7 @@ import io.idempotent.internal.cdi.check.BeanMethod;
 import io.idempotent.internal.support.platform.EjbDescriptor;
 import io.idempotent.internal.support.platform.InvocationBindings;
 import io.idempotent.internal.support.platform.ServerNames;
+import io.idempotent.internal.support.types.DeclaredTypes;
 
 /**
  * Finds the interceptors that run outside {@link InsideInterceptor}. They get a result after the library has stored it,
@@ -31,11 +31,26 @@ final class OuterInterceptors {
 
     private OuterInterceptors() {}
 
-    /** Returns whether all outer interceptors of the method are known, and are harmless or the library's own. */
-    static boolean areHarmless(BeanMethod method, BeanContainer container, Predicate<Class<?>> isHarmless) {
-        return find(method, method.nearestAnnotations(), container)
-                .filter(outer -> outer.stream().allMatch(one -> OURS.contains(one) || isHarmless.test(one)))
-                .isPresent();
+    /**
+     * Returns the method's outer interceptors, without the library's own. If they are not all known, the bean class
+     * stands for them.
+     */
+    static List<Class<?>> list(BeanMethod method, BeanContainer container) {
+        List<Annotation> bindings = method.nearestAnnotations().stream()
+                .filter(annotation -> !(annotation instanceof Interceptors))
+                .toList();
+        List<Class<?>> bound = find(method, bindings, container).orElse(List.of(method.beanClass()));
+        return Stream.concat(listNamed(method), bound.stream())
+                .filter(interceptor -> !OURS.contains(interceptor))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the classes that {@code @Interceptors} names. They run before all interceptors that have a binding. */
+    private static Stream<Class<?>> listNamed(BeanMethod method) {
+        return Stream.concat(Stream.of(method.method()), DeclaredTypes.superclasses(method.beanClass()).stream())
+                .flatMap(place -> Stream.ofNullable(place.getAnnotation(Interceptors.class)))
+                .flatMap(named -> Stream.<Class<?>>of(named.value()));
     }
 
     /**

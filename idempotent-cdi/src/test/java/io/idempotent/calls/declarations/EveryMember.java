@@ -53,6 +53,7 @@ class EveryMember {
             key = "#{order}",
             payload = "#{amount}",
             includePrincipal = true,
+            shared = true,
             whenInProgress = WhenInProgress.WAIT,
             waitLimit = "PT3S",
             retryAfter = "PT4S",

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** CDI does not report the interceptors that an {@code ejb-jar.xml} declares, so such a file prevents a draft. */
+/** CDI does not report the interceptors that an {@code ejb-jar.xml} declares, so the bean class stands for them. */
 class OuterInterceptorsTest {
     @TempDir
     Path module;
@@ -44,13 +44,13 @@ class OuterInterceptorsTest {
                         new URLClassLoader(new URL[] {module.toUri().toURL()})) {
             Class<?> desk = loader.loadClass("Desk");
             BeanMethod method = new BeanMethod(desk.getMethod("book"), desk);
-            assertThat(OuterInterceptors.areHarmless(method, container.getBeanManager(), type -> true))
-                    .isTrue();
+            assertThat(OuterInterceptors.list(method, container.getBeanManager()))
+                    .isEmpty();
 
             Path descriptor = Files.createDirectory(module.resolve("META-INF")).resolve("ejb-jar.xml");
             Files.writeString(descriptor, "<ejb-jar/>");
-            assertThat(OuterInterceptors.areHarmless(method, container.getBeanManager(), type -> true))
-                    .isFalse();
+            assertThat(OuterInterceptors.list(method, container.getBeanManager()))
+                    .containsExactly(desk);
         }
     }
 }

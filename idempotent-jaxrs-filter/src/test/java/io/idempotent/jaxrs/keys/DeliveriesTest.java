@@ -235,7 +235,7 @@ class DeliveriesTest extends AbstractHttpTest {
     }
 
     @Test
-    void callFromJava_andRequest_replayEachOther() throws Exception {
+    void callFromJava_isReplayedToJava_butNotPastUndeclaredProviders() throws Exception {
         Deliveries bean = server.bean(Deliveries.class);
         bean.word(id, "202");
         Response again = bean.word(id, "200");
@@ -243,8 +243,7 @@ class DeliveriesTest extends AbstractHttpTest {
 
         assertThat(again.getStatus()).isEqualTo(202);
         assertThat(again.getEntity()).isEqualTo("success");
-        assertThat(overHttp.statusCode()).isEqualTo(202);
-        assertThat(text(overHttp)).isEqualTo("success");
+        assertThat(problem(overHttp)).isEqualTo("answer-gone");
         assertThat(effects(id)).isOne();
     }
 

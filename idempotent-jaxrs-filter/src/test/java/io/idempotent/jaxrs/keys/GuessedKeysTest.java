@@ -11,7 +11,7 @@ import java.util.UUID;
 import io.idempotent.it.hidden.Wire;
 import io.idempotent.it.ordinary.OrdinaryFilters;
 import io.idempotent.jaxrs.fixtures.RetryNode;
-import io.idempotent.jaxrs.fixtures.TestLogin;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -21,21 +21,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** A key expression gives another caller neither hidden nor altered data, and the log explains a rejection. */
+/** A shared operation gives another caller neither hidden nor altered data, and the log explains a rejection. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GuessedKeysTest {
     private RetryNode node;
 
     @Test
     void headerThatAFilterHidesFromAStranger_staysHidden() {
-        HttpResponse<byte[]> first = send("headers", "1", Map.of());
+        HttpResponse<byte[]> first = send("headers", "1", node.login("ann"));
         HttpResponse<byte[]> stranger = send("headers", "1", Map.of("Outside", "yes"));
-        HttpResponse<byte[]> retry = send("headers", "1", Map.of());
+        HttpResponse<byte[]> retry = send("headers", "1", node.login("ann"));
 
-        assertThat(List.of(stranger, retry)).map(Wire::body).containsOnly(Wire.body(first));
-        assertThat(stranger.headers().map())
-                .doesNotContainKeys("Link", "X-Margin")
-                .containsEntry("X-Cost", List.of("*"));
+        assertThat(Wire.body(stranger)).contains("answer-gone");
+        assertThat(Wire.body(retry)).isEqualTo(Wire.body(first));
+        assertThat(stranger.headers().map()).doesNotContainKeys("Link", "X-Margin");
         for (String name : List.of("Link", "X-Margin", "X-Cost", "X-Via")) {
             assertThat(retry.headers().allValues(name))
                     .isNotEmpty()
@@ -45,7 +44,7 @@ class GuessedKeysTest {
 
     @ParameterizedTest
     @CsvSource({"'', ''", "ann, ann", "ann, bob"})
-    void headerThatAFilterAdds_isNotStored_andHasTheValueOfTheDuplicate(String user, String other) {
+    void headerThatADeclaredFilterAdds_isNotStored_andHasTheValueOfTheDuplicate(String user, String other) {
         String key = UUID.randomUUID().toString();
         String token = send("plainRecord", key, node.login(user))
                 .headers()
@@ -60,54 +59,45 @@ class GuessedKeysTest {
         assertThat(recordsWith(token)).isZero();
     }
 
-    @ParameterizedTest
-    @CsvSource({"ann, ''", "'', ann", TestLogin.UNREADABLE + ", ''"})
-    void userAndAnonymousCaller_areNeverOneCaller(String user, String other) {
-        String key = UUID.randomUUID().toString();
-        send("view", key, node.login(user));
-
-        assertThat(Wire.body(send("view", key, node.login(other)))).contains("answer-gone");
-    }
-
-    @Test
-    void copyWithANewId_isNotReplayed() {
-        assertReplayedToAnotherUser("declaredTicket");
-    }
-
     /** The last column names the method to which the remedy has been applied. */
     @ParameterizedTest
     @CsvSource({
-        "view, cannot deserialize its entity, make a record, plainRecord",
-        "localizedTicket, cannot deserialize its entity, make a record, plainRecord",
-        "stream, its body is a stream, make a record, plainRecord",
-        "map, see warning 323, make a record, plainRecord",
-        "inspectedView, a filter needs its entity, make a record, inspectedRecord",
-        "inspectedStamp, has other values after it is deserialized, Return a record, inspectedRecord",
-        "stamp, the rebuilt one differs, ResponseKind$Stamped, declaredStamp"
+        "undeclared, @RepeatableProvider, plainRecord",
+        "view, can be deserialized, plainRecord",
+        "stream, can be deserialized, plainRecord",
+        "map, can be deserialized, plainRecord",
+        "inspectedView, can be deserialized, inspectedRecord",
+        "stamp, can be deserialized, inspectedRecord"
     })
-    void rejection_namesItsCause_andARemedyThatWorks(String method, String cause, String remedy, String cured) {
+    void rejection_namesARemedyThatWorks(String method, String remedy, String cured) {
         send(method, "2", node.login("ann"));
 
         assertThat(Wire.body(send(method, "2", node.login("bob")))).contains("answer-gone");
         assertThat(node.log().lines())
-                .filteredOn(line -> line.startsWith("IDEMPOTENT-481") && line.contains("#" + method + "("))
-                .isNotEmpty()
-                .allSatisfy(line -> assertThat(line).contains(cause, remedy));
+                .filteredOn(line -> line.startsWith("IDEMPOTENT-482") && line.contains("#" + method + "("))
+                .singleElement(InstanceOfAssertFactories.STRING)
+                .contains(remedy);
         assertReplayedToAnotherUser(cured);
     }
 
     @Test
     void writer_countsOnlyForAnEntityThatItWrites() {
-        String first = Wire.body(send("declined", "3", Map.of()));
+        assertReplayedToAnotherUser("declined");
+        assertThat(node.log()).doesNotContain("DescriptionWriter");
 
-        assertThat(Wire.body(send("declined", "3", Map.of()))).isEqualTo(first);
-        assertThat(node.log()).doesNotContainPattern("IDEMPOTENT-480 .*DescriptionWriter");
+        assertThat(Wire.body(send("written", "3", node.login("ann")))).isEqualTo("en");
+        assertThat(Wire.body(send("written", "3", node.login("ann")))).isEqualTo("en");
+        assertThat(Wire.body(send("written", "3", node.login("bob")))).contains("answer-gone");
+        assertThat(node.log()).containsOnlyOnce("Notices.DescriptionWriter is not declared repeatable");
+    }
 
-        assertThat(Wire.body(send("written", "3", Map.of()))).isEqualTo("en");
-        assertThat(Wire.body(send("written", "3", Map.of()))).contains("answer-gone");
-        assertThat(node.log())
-                .containsPattern("IDEMPOTENT-480 .*DescriptionWriter")
-                .containsPattern("#written.*its own writer.*set anonymous = ALLOW");
+    @Test
+    void startup_namesEachUndeclaredFilterOnce_withItsCostAndTheEdit() {
+        assertThat(node.log().lines())
+                .filteredOn(line -> line.contains("Notices.OfficeHeaders"))
+                .singleElement(InstanceOfAssertFactories.STRING)
+                .contains("commits a third time", "answer-gone", "@RepeatableProvider");
+        assertThat(node.log()).doesNotContain("Inspector is not declared", "DeclaredCors is not declared");
     }
 
     @BeforeAll

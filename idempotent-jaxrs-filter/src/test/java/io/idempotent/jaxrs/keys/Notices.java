@@ -42,7 +42,7 @@ import io.idempotent.jaxrs.RepeatableProvider;
 @Produces("application/json")
 @ApplicationScoped
 @Transactional
-@Idempotent(key = "#{id}", whenInProgress = WhenInProgress.WAIT, waitLimit = "20s")
+@Idempotent(key = "#{id}", whenInProgress = WhenInProgress.WAIT, waitLimit = "20s", shared = true)
 public class Notices {
     private static final String DESCRIBED = "application/described+json";
     private static final ThreadLocal<String> LANGUAGE = ThreadLocal.withInitial(() -> "en");
@@ -65,28 +65,35 @@ public class Notices {
 
     @POST
     @Path("view")
-    @OrdinaryFilters.WithCors
+    @OrdinaryFilters.WithDeclaredCors
     public Response view(@HeaderParam("Event") String id) {
         return Response.ok(new View(order())).build();
     }
 
     @POST
     @Path("plainRecord")
-    @OrdinaryFilters.WithCors
+    @OrdinaryFilters.WithDeclaredCors
     public Order plainRecord(@HeaderParam("Event") String id) {
         return order();
     }
 
     @POST
-    @Path("stream")
+    @Path("undeclared")
     @OrdinaryFilters.WithCors
+    public Order undeclared(@HeaderParam("Event") String id) {
+        return order();
+    }
+
+    @POST
+    @Path("stream")
+    @OrdinaryFilters.WithDeclaredCors
     public Response stream(@HeaderParam("Event") String id) {
         return Response.ok((StreamingOutput) out -> out.write(1), "text/csv").build();
     }
 
     @POST
     @Path("map")
-    @OrdinaryFilters.WithCors
+    @OrdinaryFilters.WithDeclaredCors
     public Map<String, Object> map(@HeaderParam("Event") String id) {
         return Map.of("order", order());
     }
@@ -106,41 +113,16 @@ public class Notices {
     }
 
     @POST
-    @Path("inspectedStamp")
-    @WithInspector
-    public Response inspectedStamp(@HeaderParam("Event") String id) {
-        return Response.ok(new DeclaredStamp()).build();
-    }
-
-    @POST
-    @Path("declaredTicket")
-    public Response declaredTicket(@HeaderParam("Event") String id) {
-        return Response.ok(new DeclaredTicket()).build();
-    }
-
-    @POST
-    @Path("localizedTicket")
-    public Response localizedTicket(@HeaderParam("Event") String id) {
-        return Response.ok(new LocalizedTicket()).build();
-    }
-
-    @POST
     @Path("stamp")
     public Response stamp(@HeaderParam("Event") String id) {
         return Response.ok(new ResponseKind.Stamped()).build();
     }
 
     @POST
-    @Path("declaredStamp")
-    public Response declaredStamp(@HeaderParam("Event") String id) {
-        return Response.ok(new DeclaredStamp()).build();
-    }
-
-    @POST
     @Path("declined")
     @Produces(DESCRIBED)
     public Response declined(@HeaderParam("Event") String id) {
-        return Response.ok(new View(order())).build();
+        return Response.ok(order()).build();
     }
 
     @POST
@@ -148,19 +130,6 @@ public class Notices {
     @Produces(DESCRIBED)
     public Response written(@HeaderParam("Event") String id) {
         return Response.ok(new Description()).build();
-    }
-
-    @RepeatableProvider
-    public static class DeclaredTicket extends ResponseKind.Ticket {}
-
-    @RepeatableProvider
-    public static class DeclaredStamp extends ResponseKind.Stamped {}
-
-    @RepeatableProvider
-    public static class LocalizedTicket extends ResponseKind.Ticket {
-        public String getLanguage() {
-            return LANGUAGE.get();
-        }
     }
 
     public record Description() {}
@@ -199,7 +168,7 @@ public class Notices {
         }
     }
 
-    /** Is an opaque writer for one class, which its signature does not show. */
+    /** Is an undeclared writer for one class, which its signature does not show. */
     @Provider
     @Produces(DESCRIBED)
     public static class DescriptionWriter implements MessageBodyWriter<Object> {

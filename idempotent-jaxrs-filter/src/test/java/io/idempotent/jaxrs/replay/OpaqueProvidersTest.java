@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-/** A retry reveals no more than the first response, although no analysis can see how the method chose its view. */
+/** A retry reveals no more than the first response, however the method has chosen its view. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class OpaqueProvidersTest {
@@ -90,7 +90,7 @@ class OpaqueProvidersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"harmless", "wrapped", "declared"})
+    @ValueSource(strings = "declared")
     void repeatableProviders_costNoReplay(String method) {
         for (String keyType : KEY_TYPES) {
             // A response that a running node has not sent is never rebuilt.
@@ -121,11 +121,11 @@ class OpaqueProvidersTest {
     }
 
     @Test
-    void startup_namesEachOpaqueProviderOnce() {
+    void startup_namesEachUndeclaredProviderOnce() {
         assertThat(atStartup)
-                .filteredOn(message -> message.startsWith("IDEMPOTENT-480") && !message.contains("$Added"))
+                .filteredOn(message -> message.contains("is not declared repeatable"))
                 .allSatisfy(message -> assertThat(message).contains("@RepeatableProvider", "repeatable-providers"))
-                .map(message -> message.substring(message.indexOf('$') + 1, message.indexOf(':')))
+                .map(message -> message.replaceFirst(".*\\.(\\w+) is not declared.*", "$1"))
                 .containsExactlyInAnyOrder("Blanking", "MaskingFilter", "MaskingInterceptor");
     }
 

@@ -480,7 +480,7 @@ public class XmlReplayTest {
             assertThat(firsts).flatMap(node.cases()::breaches).isEmpty();
             assertThat(firsts)
                     .filteredOn(first -> first.of().sharesKey())
-                    .flatMap(first -> node.cases().alterations(first, "bob"))
+                    .flatMap(first -> node.cases().leaks(first, "bob"))
                     .isEmpty();
             node.saveRecords(records);
         }
@@ -493,11 +493,11 @@ public class XmlReplayTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void hiddenField_staysHidden(boolean recognizesRetries) throws Exception {
-        Map<String, String> settings = Map.of(RetryNode.RECOGNIZE_RETRIES, String.valueOf(recognizesRetries));
+    void hiddenField_staysHidden(boolean allowsGuests) throws Exception {
+        Map<String, String> settings = Map.of(RetryNode.ALLOW_ANONYMOUS, String.valueOf(allowsGuests));
         try (RetryNode node = new RetryNode(settings, Hirings.class, Hiders.class, Disturbances.class)) {
             assertThat(HiddenFieldCases.xmlCases(1))
-                    .flatMap(new HiddenFieldCases(node, recognizesRetries)::breaches)
+                    .flatMap(new HiddenFieldCases(node, allowsGuests)::breaches)
                     .isEmpty();
         }
     }
@@ -505,9 +505,9 @@ public class XmlReplayTest {
     @Test
     void hiddenField_staysHidden_afterACrash() throws Exception {
         try (RetryNode node = new RetryNode(FOR_CRASHES, Hirings.class, Hiders.class, Disturbances.class)) {
-            assertThat(new HiddenFieldCases(node).findXmlLeaksAfterCrash(node::saveNewestRecord))
+            assertThat(new HiddenFieldCases(node)
+                            .findBreachesAfterCrash(HiddenFieldCases.xmlCases(1), node::saveNewestRecord))
                     .isEmpty();
-            assertThat(node.log()).containsPattern("IDEMPOTENT-482.*warning 480 names.*Masking");
         }
     }
 

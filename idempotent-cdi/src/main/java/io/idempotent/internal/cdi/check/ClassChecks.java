@@ -48,7 +48,7 @@ public final class ClassChecks {
         problems.addAll(calls.problems(beanClass));
         for (BeanMethod method : BeanClassCheck.idempotentMethods(beanClass)) {
             for (EnabledInterceptor interceptor : interceptors) {
-                interceptor.lateAuthorization(method).ifPresent(warnings);
+                interceptor.lateAuthorization(method).ifPresent(problems::add);
                 if (!isArc) {
                     interceptor.withoutPriority(method).ifPresent(warnings);
                 }

@@ -14,7 +14,7 @@ import io.idempotent.spi.Bytes;
  * The outcome of an HTTP request whose retry must get the response exactly as it was sent, after all response filters.
  * It is stored in two steps. The method's transaction stores the method's result or exception, and a later statement
  * adds the sent response. In between, the response is <em>awaited</em>, and duplicates treat the request as in
- * progress. If the response can be serialized before the commit, the first step stores both, and nothing is awaited.
+ * progress.
  *
  * <p>The bytes below are stored for {@link OutcomeKind#FILTERED}, {@link OutcomeKind#EXACT} and the two corresponding
  * kinds for exceptions:
@@ -45,7 +45,7 @@ public record OutcomeWithResponse(Rule rule, long awaitedAt, Bytes unfiltered, B
         /**
          * Duplicates wait at most {@link #RESPONSE_TIMEOUT} for the first request's HTTP response to be stored. If the
          * response is not stored by then, they act as if it had never been sent. A response that is stored later is
-         * still replayed from then on.
+         * still replayed from then on. Only releases before 2.0 write this rule.
          */
         TIMED,
         /**
@@ -56,8 +56,7 @@ public record OutcomeWithResponse(Rule rule, long awaitedAt, Bytes unfiltered, B
         EXACT,
         /**
          * Duplicates wait for the response as under {@link #EXACT}, but never get the method's own outcome directly,
-         * because it may contain data that a response filter hides. The outcome is only used to rebuild a response,
-         * which is then compared with the one that was sent.
+         * because it may contain data that a response filter hides.
          */
         EXACT_RESTRICTED
     }
@@ -158,7 +157,7 @@ public record OutcomeWithResponse(Rule rule, long awaitedAt, Bytes unfiltered, B
     /**
      * Returns whether a duplicate may get the method's own result or exception if the sent response is never stored.
      */
-    public boolean isReplayableWithoutResponse() {
+    boolean isReplayableWithoutResponse() {
         return !isWithheld() && rule != Rule.EXACT_RESTRICTED;
     }
 

@@ -142,7 +142,7 @@ class ChangedProductsTest {
                     .getConstructor()
                     .newInstance();
             try (EclipseLinkFlush flush = EclipseLinkFlush.block(transaction, List.of("an object of a new entity"))) {
-                return flush.isBlocked();
+                return flush.isQueryHarmless();
             }
         }
 

@@ -60,13 +60,8 @@ public final class Sender {
         return readPrincipal();
     }
 
-    /** Returns whether the sender has a principal. The result is false if the {@code SecurityContext} throws. */
-    public boolean isAuthenticated() {
-        return emptyIfThrown(this::principal).isPresent();
-    }
-
     /** Returns the name of the sender's principal, or "" if there is none or the {@code SecurityContext} throws. */
-    public String principalName() {
+    String principalName() {
         return emptyIfThrown(() -> principal().map(Principal::getName)).orElse("");
     }
 

@@ -70,19 +70,6 @@ public interface DirectWriters {
      */
     boolean removeIfUnwrapped(OutputStream stream);
 
-    /** Removes any stream that has been set for this response, so that Quarkus opens its own. */
-    void resetStream();
-
-    /**
-     * Returns a task that puts the connection's headers back to what they are now. Behind writer interceptors, Quarkus
-     * copies the response's headers to the connection before it calls the writer. They would stay there even if the
-     * library then removes a header or sends another response.
-     */
-    Runnable saveConnectionHeaders();
-
-    /** Copies the response's current status and headers to the connection. */
-    void copyHeadersToConnection();
-
     /** Lets Quarkus map one more exception, which it would not do after a filter has aborted the request with a replay. */
     void allowExceptionMapping();
 

@@ -2,12 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.platform;
 
-import java.util.Optional;
-import java.util.function.Function;
-
-import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.container.ContainerRequestContext;
-import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.WriterInterceptorContext;
 
 import org.jspecify.annotations.Nullable;
@@ -65,20 +60,6 @@ public final class Jersey {
     @Workaround(product = "Jersey", versions = "3.1", test = "ServerSuite#sameResponses")
     public static boolean closesStreamLast(WriterInterceptorContext context) {
         return owns(context);
-    }
-
-    /**
-     * Returns the exception that the outermost writer interceptor must throw to reject a request. Jersey does not pass
-     * that interceptor's exceptions to an exception mapper, but it does send the response of a
-     * {@link WebApplicationException}. So on Jersey the rejection is mapped here, and wrapped in such an exception.
-     *
-     * @param mapper makes the response of the rejection
-     */
-    @Workaround(product = "Jersey", versions = "3.1", test = "ExactReplayTest#duplicate_getsWhatTheRuleSays")
-    public static <T extends RuntimeException> RuntimeException mappable(
-            WriterInterceptorContext context, T rejection, Function<T, Optional<Response>> mapper) {
-        Optional<Response> response = owns(context) ? mapper.apply(rejection) : Optional.empty();
-        return response.isPresent() ? new WebApplicationException(rejection, response.get()) : rejection;
     }
 
     @Workaround(product = "Jersey", versions = "3.1", test = "ServerSuite#sameResponses")

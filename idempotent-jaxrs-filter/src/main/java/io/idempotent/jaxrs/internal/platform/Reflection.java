@@ -52,10 +52,10 @@ public final class Reflection {
         }
     }
 
-    static Optional<Class<?>> type(String name, Class<?> neighbour) {
+    public static Optional<Class<?>> type(String name, Class<?> neighbour) {
         try {
             return Optional.of(Class.forName(name, false, neighbour.getClassLoader()));
-        } catch (ClassNotFoundException absent) {
+        } catch (ClassNotFoundException | LinkageError absent) {
             return Optional.empty();
         }
     }

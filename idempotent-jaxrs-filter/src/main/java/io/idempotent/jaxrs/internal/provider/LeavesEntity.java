@@ -7,10 +7,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/**
- * Marks this library's own JAX-RS providers. They never hide response data from the client, so the analysis of the
- * application's providers skips them.
- */
+/** Marks this library's own JAX-RS providers. They hide nothing from the client, and so need no declaration. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface LeavesEntity {}

@@ -26,7 +26,7 @@ final class JsonOrder {
     }
 
     /** Returns a form of the body that is equal for every order. A body that is not one JSON value is returned as it is. */
-    static Bytes sorted(Bytes body) {
+    private static Bytes sorted(Bytes body) {
         try (JsonParser parser = Replay.JSON.createParser(new ByteArrayInputStream(body.toArray()))) {
             parser.next();
             JsonValue value = parser.getValue();

@@ -95,7 +95,7 @@ final class WireCopy {
             return inner;
         }
         // A stream wrapper has changed the body, so store the wrapper's output. A replay of that output skips the
-        // writer interceptors, so also store the headers that they have set.
+        // writer interceptors, so also store the headers that they have set, which can say how to read the body.
         Map<String, List<String>> added = ResponseHeaders.changed(before, headers);
         added.put(HttpHeaders.CONTENT_ENCODING, decoded.isPresent() ? List.of() : encoding);
         return inner.with(inner.type().orElseThrow(), inner.entity(), decoded.orElse(outer))

@@ -6,7 +6,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-import io.idempotent.jaxrs.internal.replay.ReplayPolicy.Rebuild;
 import io.idempotent.spi.Bytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,27 +14,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class BoundResponseTest {
-    private static final BoundResponse BOUND = new BoundResponse(
-            "a",
-            Rebuild.IF_RESPONSE_IS_EQUAL,
-            "b",
-            "c",
-            Optional.of(StoredResponse.withoutBody(201, null, List.of()).finished()),
-            Optional.empty());
     private static final Bytes STORED = Bytes.of(HexFormat.of()
             .parseHex("03" + "000161" + "02" + "000162" + "000163" + "0000000d" + "020100c9000000000000000000"
                     + "00000000"));
 
     @Test
-    void format_staysAsItIs() {
-        assertThat(BOUND.write()).contains(STORED);
-        assertThat(BoundResponse.read(STORED)).contains(BOUND);
-        assertThat(Rebuild.values())
-                .containsExactly(
-                        Rebuild.ALWAYS,
-                        Rebuild.IF_ENTITY_IS_EQUAL,
-                        Rebuild.IF_RESPONSE_IS_EQUAL,
-                        Rebuild.IF_ENTITY_IS_RESTORED);
+    void formatOfEarlierReleases_isRead() {
+        StoredResponse sent =
+                StoredResponse.withoutBody(201, null, List.of()).finished().typed("c");
+
+        assertThat(BoundResponse.read(STORED))
+                .contains(new BoundResponse("a", true, false, Optional.of(sent), Optional.empty()));
     }
 
     /** A reader that knows only {@link StoredResponse} must not give the response to everyone. */
@@ -52,21 +41,20 @@ class BoundResponseTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "IF_RESPONSE_IS_EQUAL, 60, true",
-        "IF_RESPONSE_IS_EQUAL, 0, false",
-        "IF_RESPONSE_IS_EQUAL, , false",
-        "ALWAYS, 0, true"
-    })
-    void javaCaller_getsTheDraft_ifItWasSentOrItsProvidersAreDeclared(Rebuild rebuild, Byte sent, boolean isReturned) {
+    @CsvSource({"true, 60, true", "true, 0, false", "true, , false", "false, 0, true"})
+    void javaCaller_getsTheDraft_ifItWasSentOrItsProvidersAreDeclared(
+            boolean isRestricted, Byte sent, boolean isReturned) {
         Optional<StoredResponse> draft = Optional.of(response((byte) 60));
         BoundResponse bound = new BoundResponse(
-                "a", rebuild, "", "", Optional.ofNullable(sent).map(BoundResponseTest::response), draft);
+                "a", isRestricted, false, Optional.ofNullable(sent).map(BoundResponseTest::response), draft);
 
         assertThat(bound.forJavaCaller()).isEqualTo(isReturned ? draft : Optional.empty());
     }
 
     private static StoredResponse response(byte body) {
-        return StoredResponse.withoutBody(200, null, List.of()).withBody(Bytes.of(new byte[] {body}));
+        return StoredResponse.withoutBody(200, null, List.of())
+                .with(new StoredResponse.Type("text/plain", false), StoredResponse.Entity.TEXT, Bytes.of(new byte[] {
+                    body
+                }));
     }
 }

@@ -6,24 +6,16 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
-import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import jakarta.annotation.Priority;
-import jakarta.json.bind.Jsonb;
-import jakarta.json.bind.JsonbBuilder;
 import jakarta.ws.rs.container.ContainerRequestContext;
-import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
-import jakarta.ws.rs.ext.ContextResolver;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.MessageBodyWriter;
 
@@ -33,7 +25,6 @@ import com.fasterxml.jackson.jakarta.rs.cfg.EndpointConfigBase;
 import com.fasterxml.jackson.jakarta.rs.cfg.ObjectWriterInjector;
 import com.fasterxml.jackson.jakarta.rs.cfg.ObjectWriterModifier;
 import io.idempotent.jaxrs.RepeatableProvider;
-import org.jspecify.annotations.Nullable;
 
 /** The methods, entities and providers of a {@link StubbedEndpoint}. */
 public final class Payroll {
@@ -47,46 +38,14 @@ public final class Payroll {
         return CompletableFuture.completedFuture(pay());
     }
 
-    int salary() {
-        return 60;
-    }
-
     public static class Payslip {
         public int salary = 60;
-    }
-
-    public static class OpaquePayslip {
-        public int getSalary() {
-            return HIDES_SALARY.get() ? 0 : 60;
-        }
-    }
-
-    @RepeatableProvider
-    public static class DeclaredPayslip extends OpaquePayslip {}
-
-    /** It hides the salary only the first time that it is serialized. */
-    public static class ClearingPayslip {
-        public int getSalary() {
-            int salary = HIDES_SALARY.get() ? 0 : 60;
-            HIDES_SALARY.remove();
-            return salary;
-        }
     }
 
     /** Its getter clears the view of its thread, as Jackson's writer does. */
     public static class ViewedPayslip {
         public int getSalary() {
             return ObjectWriterInjector.getAndClear() == null ? 60 : 0;
-        }
-    }
-
-    /** A deserialized copy lacks the id, and has another value in a field that is not serialized. */
-    public static class SavedPayslip {
-        final UUID instance = UUID.randomUUID();
-        int id;
-
-        public int getId() {
-            return id;
         }
     }
 
@@ -100,27 +59,13 @@ public final class Payroll {
     @RepeatableProvider
     static class DeclaredFilter extends HeaderFilter {}
 
+    static class ExtendedFilter extends DeclaredFilter {}
+
     @Priority(-1)
     static class OutermostFilter extends HeaderFilter {}
 
     @Priority(ResponsePipeline.INNERMOST)
     static class InnermostFilter extends HeaderFilter {}
-
-    static class BlankingFilter implements ContainerResponseFilter {
-        @Override
-        public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-            if (response.getEntity() instanceof Payslip payslip) {
-                payslip.salary = 0;
-            }
-        }
-    }
-
-    static class ReplacingFilter implements ContainerResponseFilter {
-        @Override
-        public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-            response.setEntity(List.of(response.getEntity()));
-        }
-    }
 
     static class OpaqueFilter implements ContainerResponseFilter {
         @Override
@@ -128,27 +73,6 @@ public final class Payroll {
             if (HIDES_SALARY.get()) {
                 response.setEntity("hidden");
             }
-        }
-    }
-
-    /** Only its request filter names the state, so the analysis of response filters does not find it. */
-    static class ResettingFilter implements ContainerRequestFilter, ContainerResponseFilter {
-        @Override
-        public void filter(ContainerRequestContext request) {
-            HIDES_SALARY.remove();
-        }
-
-        @Override
-        public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-            response.setEntity(request.getProperty("payslip"));
-        }
-    }
-
-    /** It tells the getters what to hide, and does not touch the response. */
-    static class PreparingFilter implements ContainerResponseFilter {
-        @Override
-        public void filter(ContainerRequestContext request, ContainerResponseContext response) {
-            HIDES_SALARY.set(true);
         }
     }
 
@@ -179,19 +103,6 @@ public final class Payroll {
                 throws IOException {
             body.write(HIDES_SALARY.get() ? '0' : '6');
         }
-    }
-
-    static class PlainResolver implements ContextResolver<Jsonb> {
-        @Override
-        public Jsonb getContext(Class<?> type) {
-            return JsonbBuilder.create();
-        }
-    }
-
-    static class InjectedResolver extends PlainResolver {
-        @Context
-        @Nullable
-        SecurityContext caller;
     }
 
     static class View extends ObjectWriterModifier {

@@ -4,13 +4,10 @@ package io.idempotent.jaxrs.internal.replay;
 
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -82,30 +79,17 @@ class ResponseHeadersTest {
                         new StoredResponse.Header("Link", "a b"));
     }
 
-    @ParameterizedTest
-    @CsvSource(textBlock = """
-            # header,   of the method, sent, rebuilt, may be sent, remains
-            X-Cost,     true,          60,   60,      true,        true
-            X-Cost,     true,          0,    60,      false,       false
-            X-Cost,     true,          ,     60,      false,       false
-            X-Cost,     true,          60,   ,        false,       false
-            X-Cost,     false,         0,    60,      true,        false
-            X-Cost,     false,         ,     60,      true,        false
-            ETag,       false,         a,    b,       false,       false
-            Vary,       false,         ,     Origin,  true,        true
-            Set-Cookie, false,         ,     a=b,     true,        true
-            """)
-    void rebuiltHeader_neverShowsAnotherValueThanTheSentOne(
-            String name, boolean isOfMethod, String sent, String rebuilt, boolean mayBeSent, boolean remains) {
-        StoredResponse first = StoredResponse.withoutBody(200, null, List.of());
-        if (sent != null) {
-            first = first.noting(name, sent).noting(StoredResponse.SENT_HEADERS, name.toLowerCase(Locale.ROOT));
-        }
-        Map<String, List<Object>> headers = new HashMap<>(rebuilt == null ? Map.of() : Map.of(name, List.of(rebuilt)));
-        Set<String> own = isOfMethod ? Set.of(name.toLowerCase(Locale.ROOT)) : Set.of();
+    @Test
+    void headerOfAFilter_staysInAReplay_onlyWithTheValueThatWasSent() {
+        String hashes = ResponseHeaders.hashes(
+                Map.of("X-Cost", List.of("0"), "X-Office", List.of("north"), "Vary", List.of("Accept")));
+        Map<String, List<Object>> headers =
+                new HashMap<>(Map.of("x-cost", List.of("60"), "X-Office", List.of("north"), "Vary", List.of("Origin")));
 
-        assertThat(ResponseHeaders.reduceTo(headers, first, own)).isEqualTo(mayBeSent);
-        assertThat(headers.containsKey(name)).isEqualTo(remains);
+        ResponseHeaders.removeChanged(headers, hashes);
+
+        assertThat(headers).containsOnlyKeys("X-Office", "Vary");
+        assertThat(hashes).doesNotContain("north");
     }
 
     @Test

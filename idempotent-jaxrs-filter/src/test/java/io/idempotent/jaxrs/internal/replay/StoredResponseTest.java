@@ -129,7 +129,7 @@ class StoredResponseTest {
         assertThat(draft.isSentAs(ANSWER)).isTrue();
         assertThat(List.of(
                         new StoredResponse(403, draft.type(), draft.headers(), draft.entity(), draft.body(), true),
-                        draft.withBody(Bytes.empty()),
+                        draft.with(draft.type().orElseThrow(), draft.entity(), Bytes.empty()),
                         draft.with(Map.of("Content-Type", List.of("text/html"))),
                         draft.with(Map.of("Location", List.of("orders/8"))),
                         draft.noting("Link", "</orders>"),

@@ -43,7 +43,7 @@ import static io.idempotent.jaxrs.replay.offers.Offer.WITHOUT_COST;
 import static io.idempotent.jaxrs.replay.offers.Offer.WITH_COST;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Which anonymous requests with one key count as the same caller, at the newest level of the defaults. */
+/** Which anonymous requests with one key count as the same caller, if the settings allow guests. */
 interface GuestRules {
     static Stream<Arguments> strangers() {
         return Stream.of(
@@ -101,14 +101,23 @@ interface GuestRules {
                         .build());
 
         assertThat(offer.to(STAFF_GUEST)).isEqualTo("202 x-cost=60 x-route=method,filter x-supplier=mill");
-        assertThat(offer.to(GUEST)).isEqualTo("202 x-route=method,filter x-supplier=masked");
+        assertThat(offer.to(GUEST)).isEqualTo(GONE);
     }
 
     @Test
-    default void retryWithOtherHeaders_getsTheResponse_ifNoProviderSeesTheBody() {
-        for (Supplier<?> method : List.<Supplier<?>>of(
-                Ticket::new, Stamped::new, Cursor::new, ReadOnly::saved, Page::new, () -> "text")) {
-            Offer offer = new Offer(HEADERS, RESPONSE).returning(method);
+    default void retryWithOtherHeaders_getsTheResponse_ifAllProvidersAreDeclared() {
+        for (Supplier<?> method : List.<Supplier<?>>of(() -> Offer.QUOTE, () -> "text", () -> Map.of("id", "7"))) {
+            Offer offer = new Offer(Offer.Behind.DECLARED_HEADERS, RESPONSE).returning(method);
+
+            assertThat(offer.to(GUEST)).startsWith("200").isEqualTo(offer.to(GUEST.with("X-Hop", "2")));
+        }
+    }
+
+    @Test
+    default void retryWithOtherHeaders_getsAnyEntity_ifTheMethodAllowsGuests() {
+        for (Supplier<?> method :
+                List.<Supplier<?>>of(Ticket::new, Stamped::new, Cursor::new, ReadOnly::saved, Page::new)) {
+            Offer offer = new Offer(OPAQUE, ALLOWING_GUESTS).returning(method);
 
             assertThat(offer.to(GUEST)).startsWith("200").isEqualTo(offer.to(GUEST.with("X-Hop", "2")));
         }
@@ -130,6 +139,6 @@ interface GuestRules {
         Offer offer = new Offer(OPAQUE, ALLOWING_GUESTS).changedBy(Change.ENTITY, Offer::isForCustomer);
 
         assertThat(List.of(offer.to(Caller.user(name + " staff")), offer.to(GUEST)))
-                .containsExactly(WITH_COST, GONE);
+                .containsExactly(WITH_COST, Offer.NOT_ALLOWED);
     }
 }

@@ -30,14 +30,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-/** With exact replay, Java code shares a key with requests. No filter runs for its calls. */
+/** Java code shares a key with requests. No filter runs for its calls. */
 interface JavaCallerRules {
     @Test
     default void javaCaller_doesNotGetWhatAFilterHidFromTheClient() {
         Offer offer = new Offer(BY_ROLE, RESPONSE);
 
         assertThat(List.of(offer.to(CUSTOMER), offer.to(CUSTOMER))).containsOnly(WITHOUT_COST);
-        assertGone(offer::responseToJava);
+        assertThat(new String((byte[]) offer.responseToJava().getEntity(), UTF_8))
+                .isEqualTo("{\"price\":100}");
     }
 
     @Test
@@ -62,9 +63,9 @@ interface JavaCallerRules {
     }
 
     @ParameterizedTest
-    @CsvSource({"BY_ROLE, true", "OPAQUE, false"})
-    default void resultOfAJavaCall_isFilteredForARequest_unlessTheFilterIsOpaque(Behind behind, boolean isReplayed) {
-        Offer offer = new Offer(behind, RESULT);
+    @CsvSource({"DECLARED, true", "BY_ROLE, false"})
+    default void resultOfAJavaCall_isFilteredForARequest_onlyByADeclaredFilter(Behind behind, boolean isReplayed) {
+        Offer offer = new Offer(behind, RESULT).changedBy(Change.ENTITY, Offer::isForCustomer);
 
         assertThat(offer.resultToJava()).isEqualTo(QUOTE);
         assertThat(offer.to(CUSTOMER)).isEqualTo(isReplayed ? WITHOUT_COST : GONE);

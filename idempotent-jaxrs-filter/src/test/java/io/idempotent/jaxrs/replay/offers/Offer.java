@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -41,6 +42,7 @@ final class Offer {
     static final String WITH_COST = "200 {\"cost\":60,\"price\":100}";
     static final String WITHOUT_COST = "200 {\"price\":100}";
     static final String GONE = "answer-gone";
+    static final String NOT_ALLOWED = "not-allowed";
 
     private static volatile @Nullable Offer current;
 
@@ -86,7 +88,10 @@ final class Offer {
         TENDER,
         PLAIN,
         GUARDED,
-        ALLOWING_GUESTS
+        ALLOWING_GUESTS,
+        PRIVATE,
+        PRIVATE_VOID,
+        PRIVATE_RESULT
     }
 
     Offer(Behind behind, Endpoint endpoint) {
@@ -230,9 +235,21 @@ final class Offer {
 
     Response respond() {
         Object outcome = run();
+        mentionEntities();
         return outcome == null || outcome instanceof Response
                 ? (Response) outcome
                 : Response.ok(outcome).build();
+    }
+
+    /** A replay deserializes only the classes that the method's code mentions, and the test's suppliers are not in it. */
+    private static List<Function<?, ?>> mentionEntities() {
+        return List.of(
+                (Function<Quote, ?>) Quote::price,
+                (Function<Prices.Estimate, ?>) Prices.Estimate::getCost,
+                (Function<Prices.DeclaredEstimate, ?>) Prices.DeclaredEstimate::getCost,
+                (Function<Prices.OpaqueEstimate, ?>) Prices.OpaqueEstimate::getCost,
+                (Function<Prices.DeclaredStamp, ?>) Prices.DeclaredStamp::getStamp,
+                (Function<Prices.Bid, ?>) Prices.Bid::getCost);
     }
 
     Object committed(Object result) {

@@ -35,7 +35,7 @@ import io.idempotent.jaxrs.replay.offers.Prices.Quote;
 public final class OfferResources {
     private OfferResources() {}
 
-    /** The methods with a key expression. Beans cannot share a method that has its own {@code @Idempotent}. */
+    /** The methods with a key expression, whose callers share a result. Beans cannot share a method that has its own {@code @Idempotent}. */
     @Produces("application/json")
     @AfterCommit
     public abstract static class Methods {
@@ -80,7 +80,7 @@ public final class OfferResources {
     }
 
     @Path("offers/NONE")
-    @Idempotent(key = "#{id}", replayOn = Declined.class)
+    @Idempotent(key = "#{id}", shared = true, replayOn = Declined.class)
     @ApplicationScoped
     public static class Unfiltered extends FurtherMethods {
         @POST
@@ -88,6 +88,30 @@ public final class OfferResources {
         @Transactional
         public Prices.Tender tender(@PathParam("id") String id) {
             return (Prices.Tender) Offer.current().run();
+        }
+
+        @POST
+        @Path("PRIVATE/{id}")
+        @Idempotent(key = "#{id}", replayOn = Declined.class)
+        @Transactional
+        public Response privateResponse(@PathParam("id") String id) {
+            return Offer.current().respond();
+        }
+
+        @POST
+        @Path("PRIVATE_RESULT/{id}")
+        @Idempotent(key = "#{id}")
+        @Transactional
+        public Quote privateResult(@PathParam("id") String id) {
+            return (Quote) Offer.current().run();
+        }
+
+        @POST
+        @Path("PRIVATE_VOID/{id}")
+        @Idempotent(key = "#{id}")
+        @Transactional
+        public void privateVoid(@PathParam("id") String id) {
+            Offer.current().run();
         }
 
         @POST
@@ -108,7 +132,7 @@ public final class OfferResources {
     }
 
     @Path("offers/HEADERS")
-    @Idempotent(key = "#{id}", replayOn = Declined.class)
+    @Idempotent(key = "#{id}", shared = true, replayOn = Declined.class)
     @ApplicationScoped
     @OfferProviders.WithHeaders
     public static class BehindHeaders extends Methods {
@@ -122,13 +146,13 @@ public final class OfferResources {
     }
 
     @Path("offers/DECLARED_HEADERS")
-    @Idempotent(key = "#{id}", replayOn = Declined.class)
+    @Idempotent(key = "#{id}", shared = true, replayOn = Declined.class)
     @ApplicationScoped
     @OfferProviders.WithDeclaredHeaders
     public static class BehindDeclaredHeaders extends FurtherMethods {}
 
     @Path("offers/DECLARED_ENVELOPE")
-    @Idempotent(key = "#{id}", replayOn = Declined.class)
+    @Idempotent(key = "#{id}", shared = true, replayOn = Declined.class)
     @ApplicationScoped
     @OfferProviders.WithDeclaredEnvelope
     public static class BehindDeclaredEnvelope extends Methods {}
@@ -147,12 +171,12 @@ public final class OfferResources {
     }
 
     @Path("offers/BY_ROLE")
-    @Idempotent(key = "#{id}", replayOn = Declined.class)
+    @Idempotent(key = "#{id}", shared = true, replayOn = Declined.class)
     @ApplicationScoped
     @OfferProviders.WithRoles
     public static class BehindRoles extends Methods {
         @Override
-        @Idempotent(key = "#{id}", replayStatuses = 402)
+        @Idempotent(key = "#{id}", shared = true, replayStatuses = 402)
         @Transactional
         public Response response(String id) {
             return Offer.current().respond();
@@ -168,7 +192,7 @@ public final class OfferResources {
     }
 
     @Path("offers/DECLARED")
-    @Idempotent(key = "#{id}", replayOn = Declined.class)
+    @Idempotent(key = "#{id}", shared = true, replayOn = Declined.class)
     @ApplicationScoped
     @OfferProviders.WithDeclared
     public static class BehindDeclared extends Methods {
@@ -182,7 +206,7 @@ public final class OfferResources {
     }
 
     @Path("offers/OPAQUE")
-    @Idempotent(key = "#{id}", replayOn = Declined.class)
+    @Idempotent(key = "#{id}", shared = true, replayOn = Declined.class)
     @ApplicationScoped
     @OfferProviders.WithOpaque
     public static class BehindOpaque extends Methods {
@@ -200,6 +224,30 @@ public final class OfferResources {
         @Transactional
         public Response allowingGuests(@PathParam("id") String id) {
             return Offer.current().respond();
+        }
+
+        @POST
+        @Path("PRIVATE/{id}")
+        @Idempotent(key = "#{id}", replayOn = Declined.class)
+        @Transactional
+        public Response privateResponse(@PathParam("id") String id) {
+            return Offer.current().respond();
+        }
+
+        @POST
+        @Path("PRIVATE_RESULT/{id}")
+        @Idempotent(key = "#{id}")
+        @Transactional
+        public Quote privateResult(@PathParam("id") String id) {
+            return (Quote) Offer.current().run();
+        }
+
+        @POST
+        @Path("PRIVATE_VOID/{id}")
+        @Idempotent(key = "#{id}")
+        @Transactional
+        public void privateVoid(@PathParam("id") String id) {
+            Offer.current().run();
         }
 
         @POST

@@ -40,6 +40,8 @@ final class OfferServer {
                         "auto",
                         "idempotent.datasource",
                         "default",
+                        "idempotent.http.allow-anonymous",
+                        "true",
                         "idempotent.max-result",
                         String.valueOf(MAX_BODY)),
                 Stream.concat(Stream.concat(resources, providers), Stream.of(TestLogin.class))

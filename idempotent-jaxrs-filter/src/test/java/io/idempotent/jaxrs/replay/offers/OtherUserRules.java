@@ -4,7 +4,6 @@ package io.idempotent.jaxrs.replay.offers;
 
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.GenericEntity;
@@ -15,7 +14,6 @@ import io.idempotent.jaxrs.replay.offers.Offer.Endpoint;
 import io.idempotent.jaxrs.replay.offers.Prices.Bid;
 import io.idempotent.jaxrs.replay.offers.Prices.DeclaredEstimate;
 import io.idempotent.jaxrs.replay.offers.Prices.DeclaredStamp;
-import io.idempotent.jaxrs.replay.offers.Prices.DeclaredTicket;
 import io.idempotent.jaxrs.replay.offers.Prices.Declined;
 import io.idempotent.jaxrs.replay.offers.Prices.Estimate;
 import io.idempotent.jaxrs.replay.offers.Prices.NumberedEstimate;
@@ -26,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.idempotent.jaxrs.replay.offers.Caller.CLERK;
 import static io.idempotent.jaxrs.replay.offers.Caller.COLLEAGUE;
@@ -46,17 +43,17 @@ import static io.idempotent.jaxrs.replay.offers.Offer.WITHOUT_COST;
 import static io.idempotent.jaxrs.replay.offers.Offer.WITH_COST;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** With exact replay, another user with the same key gets no more than the providers would show to that user. */
+/** Under {@code shared}, another user with the same key gets no more than the providers would show to that user. */
 interface OtherUserRules {
     @ParameterizedTest
-    @EnumSource
-    default void otherUser_getsOnlyAResponseThatEqualsTheSentOne(Change change) {
+    @EnumSource(names = "NO_ENTITY", mode = EnumSource.Mode.EXCLUDE)
+    default void responseBehindAnUndeclaredProvider_isOnlyForItsCaller(Change change) {
         for (Endpoint endpoint : List.of(RESPONSE, RESULT)) {
             Offer offer = new Offer(OPAQUE, endpoint).changedBy(change, Offer::isForCustomer);
 
-            assertThat(offer.to(CUSTOMER)).isEqualTo(change.response);
-            assertThat(offer.to(Caller.user("di"))).as("%s", endpoint).isEqualTo(change.response);
-            assertThat(offer.to(CLERK)).as("%s", endpoint).isEqualTo(GONE);
+            assertThat(List.of(offer.to(CUSTOMER), offer.to(Caller.user("di")), offer.to(CLERK), offer.to(CUSTOMER)))
+                    .as("%s", endpoint)
+                    .containsExactly(change.response, GONE, GONE, change.response);
         }
     }
 
@@ -68,37 +65,15 @@ interface OtherUserRules {
         assertThat(List.of(offer.to(CLERK), offer.to(CUSTOMER))).containsExactly(WITH_COST, GONE);
     }
 
-    @Test
-    default void filterThatForbidsTheOtherUser_andLeavesTheBody_doesNotShowIt() {
-        Offer offer = new Offer(OPAQUE, RESULT).filteredBy((request, response) -> {
-            if (!Staff.isCalling() && response.getStatus() == 200) {
-                response.setStatus(403);
-            }
-        });
-
-        assertOnlyTheStaffGets(WITH_COST, offer);
-    }
-
-    @Test
-    default void filterThatThrowsForTheOtherUser_sendsItsOwnError() {
-        Offer offer = new Offer(OPAQUE, RESULT).filteredBy((request, response) -> {
-            if (!Staff.isCalling() && response.getStatus() == 200) {
-                throw RetryRules.failure(403);
-            }
-        });
-
-        assertThat(List.of(offer.to(CLERK), offer.to(CUSTOMER))).containsExactly(WITH_COST, "403 failed");
-    }
-
     @ParameterizedTest
     @EnumSource(names = {"RESPONSE", "RESULT"})
-    default void undeclaredFilterThatSeemsRepeatable_isCompared(Endpoint endpoint) {
-        assertOnlyTheStaffGets(WITH_COST, new Offer(BY_ROLE, endpoint));
+    default void undeclaredFilterThatSeemsRepeatable_sharesNothing(Endpoint endpoint) {
+        assertOnlyTheFirstCallerGets(WITH_COST, new Offer(BY_ROLE, endpoint));
     }
 
     @Test
-    default void headersOfTheMethod_areCompared() {
-        assertOnlyTheStaffGets(
+    default void headersOfTheMethod_areNotSharedBehindAnUndeclaredFilter() {
+        assertOnlyTheFirstCallerGets(
                 "202 x-cost=60",
                 new Offer(HEADERS, RESPONSE)
                         .returning(
@@ -112,7 +87,7 @@ interface OtherUserRules {
         offer.filteredBy(
                 (request, response) -> response.getHeaders().add("X-Cost", offer.hasJustRun() ? "masked" : "60"));
 
-        assertThat(List.of(offer.to(CLERK), offer.to(CLERK))).containsOnly("204 x-cost=masked");
+        assertThat(List.of(offer.to(CLERK), offer.to(CLERK))).containsExactly("204 x-cost=masked", "204");
         assertThat(offer.to(COLLEAGUE)).isEqualTo("204");
     }
 
@@ -140,18 +115,18 @@ interface OtherUserRules {
 
     @ParameterizedTest
     @EnumSource(names = {"RESPONSE", "RESULT"})
-    default void mappedException_isCompared(Endpoint endpoint) {
-        assertOnlyTheStaffGets(
+    default void exceptionOfAnUndeclaredMapper_isNotShared(Endpoint endpoint) {
+        assertOnlyTheFirstCallerGets(
                 "422 {\"cost\":60,\"price\":100}", new Offer(NONE, endpoint).throwing(new Declined("no")));
     }
 
     @Test
-    default void exceptionWithAListedStatus_isCompared() {
+    default void exceptionWithAListedStatus_isNotSharedBehindAnUndeclaredFilter() {
         Offer offer = new Offer(BY_ROLE, RESPONSE)
                 .throwing(new WebApplicationException(
                         Response.status(402).header("X-Order", 7).entity(QUOTE).build()));
 
-        assertOnlyTheStaffGets("402 x-order=7 {\"cost\":60,\"price\":100}", offer);
+        assertOnlyTheFirstCallerGets("402 x-order=7 {\"cost\":60,\"price\":100}", offer);
     }
 
     @ParameterizedTest
@@ -195,46 +170,6 @@ interface OtherUserRules {
         }
     }
 
-    /** A replay lacks that change, so the declared filter cannot keep its promise. */
-    @Test
-    default void methodThatChangesARequestHeader_makesItsFiltersOpaque() {
-        Offer offer = new Offer(DECLARED, RESULT)
-                .changingItsRequest(request -> request.getHeaders().add("X-View", "public"))
-                .changedBy(Change.ENTITY, Offer::hasJustRun);
-
-        assertThat(List.of(offer.to(CLERK), offer.to(CLERK))).containsOnly(WITHOUT_COST);
-        assertThat(offer.to(COLLEAGUE)).isEqualTo(GONE);
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    default void rebuiltResponse_hasTheOrderOfTheFirstOne(boolean isCompressed) {
-        Offer offer = new Offer(OPAQUE, RESPONSE).returning(() -> "[1,2]");
-        offer.interceptedBy(context -> {
-            context.setEntity(offer.hasJustRun() ? "[2,1]" : "[1,2]");
-            if (isCompressed) {
-                Change.compress(context);
-            }
-            context.proceed();
-        });
-
-        assertThat(List.of(offer.to(CLERK), offer.to(CLERK), offer.to(COLLEAGUE)))
-                .containsOnly("200 [2,1]");
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"NONE", "DECLARED_HEADERS"})
-    default void valueThatACopyMakesUp_isReplacedByTheSentOne(Behind behind) {
-        for (Supplier<?> method : List.<Supplier<?>>of(DeclaredTicket::new, DeclaredStamp::new)) {
-            Offer offer = new Offer(behind, RESPONSE).returning(method);
-
-            assertThat(offer.to(CLERK))
-                    .startsWith("200")
-                    .isEqualTo(offer.to(CLERK))
-                    .isEqualTo(offer.to(COLLEAGUE));
-        }
-    }
-
     @Test
     default void valueThatACopyMakesUp_isGone_ifAFilterNeedsTheCopy() {
         Offer offer = new Offer(DECLARED, RESPONSE).returning(DeclaredStamp::new);
@@ -255,5 +190,10 @@ interface OtherUserRules {
         assertThat(offer.to(CUSTOMER)).as("customer").isEqualTo(GONE);
         assertThat(offer.to(COLLEAGUE)).as("colleague").isEqualTo(response);
         assertThat(offer.to(CLERK)).as("retry").isEqualTo(response);
+    }
+
+    private static void assertOnlyTheFirstCallerGets(String response, Offer offer) {
+        assertThat(List.of(offer.to(CLERK), offer.to(CUSTOMER), offer.to(COLLEAGUE), offer.to(CLERK)))
+                .containsExactly(response, GONE, GONE, response);
     }
 }

@@ -6,7 +6,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.jaxrs.replay.offers.Offer.Behind;
 import io.idempotent.jaxrs.replay.offers.Offer.Endpoint;
 import io.idempotent.jaxrs.replay.offers.Prices.Articles;
@@ -50,11 +49,10 @@ interface PlainResultRules {
 
     @ParameterizedTest
     @EnumSource(names = {"NONE", "DECLARED_HEADERS"})
-    default void draft_isReplayed_ifTheResultCannotBeRead(Behind behind) {
+    default void draft_isGone_ifItsProvidersCannotGetItsEntity(Behind behind) {
         Offer offer = articles(behind, Articles.OUTDATED).unsent();
 
-        assertThat(List.of(offer.to(CLERK), offer.to(CLERK))).containsOnly("200 {\"names\":[\"outdated\"]}");
-        assertThat(offer.responseTo(CLERK).headers().allValues("Content-Type")).containsExactly("application/json");
+        assertThat(List.of(offer.to(CLERK), offer.to(CLERK))).containsExactly("200 {\"names\":[\"outdated\"]}", GONE);
     }
 
     @ParameterizedTest
@@ -69,39 +67,25 @@ interface PlainResultRules {
     }
 
     @Test
-    default void response_belongsToAUserWhoBecomesKnownAfterTheRequestFilters() {
-        Offer offer = new Offer(Behind.NONE, Endpoint.COSTING)
-                .returning(() -> new Prices.Costing(60, 100))
-                .changingItsRequest(request -> {
-                    request.getHeaders().putSingle(TestLogin.HEADER, "ann");
-                    new TestLogin().filter(request);
-                });
+    default void javaBean_isReplayedAfterACrash() {
+        Offer offer = new Offer(Behind.NONE, Endpoint.ESTIMATE)
+                .returning(() -> Estimate.costing(60))
+                .unsent();
 
-        assertThat(offer.to(Caller.user("gateway staff"))).isEqualTo(WITH_COST);
-        assertThat(offer.to(Caller.user("gateway"))).isEqualTo(GONE);
+        assertThat(List.of(offer.to(CLERK), offer.to(CLERK))).containsOnly(WITH_COST);
     }
 
-    /** An observer of the commit could still set a property of such a result. */
+    /** A replay cannot tell whether a declared provider has changed such a result. */
     @Test
-    default void resultWithAClassThatIsNoRecord_hasNoDraft() {
-        Offer bare = new Offer(Behind.NONE, Endpoint.ESTIMATE).returning(() -> Estimate.costing(60));
-        Offer nested = new Offer(Behind.NONE, Endpoint.TENDER)
-                .returning(() -> new Prices.Tender(List.of(Estimate.costing(60))));
-
-        for (Offer offer : List.of(bare, nested)) {
-            assertThat(offer.unsent().to(CLERK)).startsWith("200");
-            assertThat(offer.to(CLERK)).isEqualTo(GONE);
-        }
-    }
-
-    @Test
-    default void draft_isReplayed_ifAGetterReturnsANewValueEachTime() {
-        Offer offer = new Offer(Behind.NONE, Endpoint.TENDER)
+    default void resultWithANewValueEachTime_isReplayedOnlyIfItWasSent() {
+        Offer sent = new Offer(Behind.NONE, Endpoint.TENDER).returning(() -> new Prices.Tender(List.of()));
+        Offer unsent = new Offer(Behind.NONE, Endpoint.TENDER)
                 .returning(() -> new Prices.Tender(List.of()))
                 .unsent();
 
-        assertThat(offer.to(CLERK)).startsWith("200");
-        assertThat(offer.to(CLERK)).containsIgnoringCase("stamp").isEqualTo(offer.to(CLERK));
+        assertThat(sent.to(CLERK)).containsIgnoringCase("stamp").isEqualTo(sent.to(CLERK));
+        assertThat(unsent.to(CLERK)).startsWith("200");
+        assertThat(unsent.to(CLERK)).isEqualTo(GONE);
     }
 
     @Test
@@ -110,14 +94,6 @@ interface PlainResultRules {
         Caller creating = CLERK.with("X-Created", "true");
 
         assertThat(List.of(offer.to(creating), offer.to(creating))).containsOnly("201 " + UNSORTED);
-    }
-
-    @Test
-    default void sentResponse_replacesADraftThatDiffers() {
-        Offer offer = unsorted(Behind.DECLARED_HEADERS);
-
-        assertThat(List.of(offer.to(CLERK.with("X-Created", "true")), offer.to(CLERK)))
-                .containsOnly("201 " + UNSORTED);
     }
 
     @Test
@@ -139,15 +115,6 @@ interface PlainResultRules {
     }
 
     @Test
-    default void draft_isDropped_ifTheSentResponseIsTooLargeToReplaceIt() {
-        Articles large = new Articles(Set.of("n".repeat(OfferServer.MAX_BODY)));
-        Offer offer = unsorted(Behind.NONE).changingItsResult(any -> large);
-
-        assertThat(offer.to(CLERK)).startsWith("200");
-        assertThat(offer.to(CLERK)).isEqualTo(GONE);
-    }
-
-    @Test
     default void draft_survivesAnErrorOfTheContainerAfterTheCommit() {
         Offer offer = unsorted(Behind.NONE).throwingAfterCommit(RetryRules.failure(500));
 
@@ -155,8 +122,8 @@ interface PlainResultRules {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"HEADERS", "DECLARED_ENVELOPE", "DECLARED", "OPAQUE"})
-    default void plainResult_hasNoDraft_ifAProviderIsUndeclaredOrSeesTheBody(Behind behind) {
+    @EnumSource(names = {"HEADERS", "OPAQUE"})
+    default void plainResult_hasNoDraft_ifAProviderIsUndeclared(Behind behind) {
         Offer offer = unsorted(behind).unsent();
 
         assertThat(List.of(offer.to(CLERK), offer.to(CLERK))).containsExactly("200 " + UNSORTED, GONE);
@@ -169,15 +136,5 @@ interface PlainResultRules {
 
         assertThat(List.of(secret.to(CLERK), secret.to(CLERK))).containsExactly("500 failed", GONE);
         assertThat(List.of(open.to(CLERK), open.to(CLERK))).containsOnly("200 {\"names\":[\"tea\"]}");
-    }
-
-    @Test
-    default void resultThatLeavesNoRoomForADraft_hasItsResponseStoredLater() {
-        String name = "n".repeat(OfferServer.MAX_BODY * 3 / 4);
-        Offer sent = articles(Behind.NONE, name);
-        Offer unsent = articles(Behind.NONE, name).unsent();
-
-        assertThat(sent.to(CLERK)).contains(name).isEqualTo(sent.to(CLERK)).isEqualTo(unsent.to(CLERK));
-        assertThat(unsent.to(CLERK)).isEqualTo(GONE);
     }
 }

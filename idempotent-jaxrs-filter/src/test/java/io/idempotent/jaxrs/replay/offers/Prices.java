@@ -34,7 +34,7 @@ public final class Prices {
         }
     }
 
-    /** Its accessor depends on the caller, which the library's analysis does not find. */
+    /** Its accessor depends on the caller. */
     public record Costing(@Nullable Integer cost, int price) {
         @Override
         public @Nullable Integer cost() {
@@ -49,7 +49,7 @@ public final class Prices {
         }
     }
 
-    /** Its getter depends on the caller, which the library's analysis does not find. */
+    /** Its getter depends on the caller. */
     public static class Estimate {
         public int price = 100;
         private @Nullable Integer cost;
@@ -69,7 +69,7 @@ public final class Prices {
         }
     }
 
-    /** Its getter depends on the caller, and reads state that the analysis finds. */
+    /** Its getter depends on the caller. */
     @RepeatableProvider
     public static class DeclaredEstimate {
         public int price = 100;
@@ -174,7 +174,7 @@ public final class Prices {
         }
     }
 
-    /** It is declared, and its getter depends on the caller in a way that the analysis does not find. */
+    /** It is declared, and its getter depends on the caller. */
     @RepeatableProvider
     public static class Bid {
         public int price = 100;

@@ -8,7 +8,7 @@ import java.util.UUID;
 import jakarta.ws.rs.core.StreamingOutput;
 
 import io.idempotent.jaxrs.internal.replay.ExchangeRules;
-import io.idempotent.jaxrs.internal.replay.ResponsePathRules;
+import io.idempotent.jaxrs.internal.replay.ProviderRules;
 import io.idempotent.jaxrs.internal.replay.ResponsePipeline;
 import io.idempotent.jaxrs.replay.offers.Offer.Behind;
 import io.idempotent.jaxrs.replay.offers.Offer.Endpoint;
@@ -32,11 +32,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The rules of a replay. They are grouped in interfaces, to share one server. */
 class ReplayRulesTest
         implements RetryRules,
+                CallerRules,
                 OtherUserRules,
                 GuestRules,
                 JavaCallerRules,
                 PlainResultRules,
-                ResponsePathRules,
+                ProviderRules,
                 ExchangeRules {
     @BeforeAll
     static void start() throws Exception {

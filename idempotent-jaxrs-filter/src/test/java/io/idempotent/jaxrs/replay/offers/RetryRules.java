@@ -7,8 +7,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,7 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static io.idempotent.jaxrs.replay.offers.Caller.CLERK;
 import static io.idempotent.jaxrs.replay.offers.Caller.CUSTOMER;
 import static io.idempotent.jaxrs.replay.offers.Offer.Behind.DECLARED;
-import static io.idempotent.jaxrs.replay.offers.Offer.Behind.DECLARED_ENVELOPE;
 import static io.idempotent.jaxrs.replay.offers.Offer.Behind.DECLARED_HEADERS;
 import static io.idempotent.jaxrs.replay.offers.Offer.Behind.ENVELOPE;
 import static io.idempotent.jaxrs.replay.offers.Offer.Behind.HEADERS;
@@ -53,7 +53,7 @@ import static io.idempotent.jaxrs.replay.offers.Offer.WITH_COST;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What the first caller's retry gets, at every level of the defaults. */
+/** What the first caller's retry gets. */
 interface RetryRules {
     static Stream<Arguments> outcomes() {
         return Stream.of(
@@ -153,17 +153,57 @@ interface RetryRules {
     }
 
     @Test
-    default void filterOfHeaders_addsItsOwnAgain_andAppendsOnce() {
+    default void filterOfHeaders_addsOnlyTheSameValuesAgain_andAppendsOnce() {
         Offer offer = new Offer(HEADERS, HEADER_KEY)
                 .returning(() -> Response.accepted().header("X-Route", "method").build());
 
         assertThat(offer.to(CLERK.with("X-Echo", "1"))).isEqualTo("202 x-echo=1 x-route=method,filter");
-        assertThat(offer.to(CLERK.with("X-Echo", "2"))).isEqualTo("202 x-echo=2 x-route=method,filter");
+        assertThat(offer.to(CLERK.with("X-Echo", "1"))).isEqualTo("202 x-echo=1 x-route=method,filter");
+        assertThat(offer.to(CLERK.with("X-Echo", "2"))).isEqualTo("202 x-route=method,filter");
+    }
+
+    @Test
+    default void renewedTokenOfAFilter_isNeitherStoredNorReplayed() {
+        String token = UUID.randomUUID().toString();
+        Offer offer = new Offer(OPAQUE, HEADER_KEY);
+        offer.filteredBy((request, response) -> {
+            response.getHeaders().add("X-Renewed-Token", offer.hasJustRun() ? token : "next");
+            response.setEntity(Map.of("data", 1));
+        });
+
+        assertThat(offer.to(CLERK)).contains(token);
+        assertThat(offer.to(CLERK)).isEqualTo("200 {\"data\":1}");
+        assertThat(OfferServer.recordsWith(token)).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HEADER_KEY", "RESPONSE", "RESULT"})
+    default void filterThatCastsTheEntity_getsItsClassInAReplay(Endpoint endpoint) {
+        Offer offer = new Offer(OPAQUE, endpoint).filteredBy((request, response) -> {
+            if (response.getStatus() == 200) {
+                response.getHeaders().add("X-Price", ((Quote) response.getEntity()).price());
+            }
+        });
+
+        assertThat(List.of(offer.to(CLERK), offer.to(CLERK)))
+                .containsOnly("200 x-price=100 {\"cost\":60,\"price\":100}");
+    }
+
+    @Test
+    default void filterThatCastsAnEntityThatCannotBeDeserialized_doesNotFailTheReplay() {
+        Offer offer = new Offer(OPAQUE, RESPONSE).returning(() -> new WriteOnly(() -> 7));
+        offer.filteredBy((request, response) -> {
+            if (response.getStatus() == 200) {
+                response.setEntity(Map.of("data", ((WriteOnly) response.getEntity()).value));
+            }
+        });
+
+        assertThat(List.of(offer.to(CLERK), offer.to(CLERK))).containsOnly("200 {\"data\":7}");
     }
 
     @Test
     default void contentDigestOfAFilter_isReplayed() {
-        Offer offer = new Offer(DECLARED, HEADER_KEY);
+        Offer offer = new Offer(OPAQUE, HEADER_KEY);
         offer.filteredBy((request, response) ->
                 response.getHeaders().putSingle("Content-Digest", offer.hasJustRun() ? "first" : "second"));
 
@@ -268,17 +308,7 @@ interface RetryRules {
     }
 
     @Test
-    default void unsentResponseThatCannotBeDeserialized_getsItsEnvelope() {
-        Offer offer = new Offer(DECLARED_ENVELOPE, RESPONSE)
-                .returning(() -> new WriteOnly(() -> Arrays.asList(1, "a", true, false, null)))
-                .unsent();
-
-        assertThat(List.of(offer.to(CUSTOMER), offer.to(CUSTOMER)))
-                .containsOnly("200 {\"data\":{\"value\":[1,\"a\",true,false,null]}}");
-    }
-
-    @Test
-    default void unsentResponseThatCannotBeDeserialized_isGone_ifAFilterNeedsItsClass() {
+    default void unsentResponseThatCannotBeDeserialized_isGone_becauseAFilterMayNeedItsClass() {
         Offer offer = new Offer(DECLARED, RESPONSE)
                 .returning(() -> new WriteOnly(() -> 60))
                 .unsent();

@@ -2,10 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.replay.offers;
 
-/**
- * Knows whether the current caller belongs to the staff. The library's analysis does not count this system property as
- * state, so code that reads it depends on the caller without being opaque.
- */
+/** Knows whether the current caller belongs to the staff. */
 final class Staff {
     private static final String PROPERTY = "tests.staff-is-calling";
 

@@ -6,9 +6,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,8 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Sends a request and its duplicates in every combination, and compares what they get with the rule of exact replay. */
+/** Sends a request and its duplicates in every combination, and compares what they get with the rules of a replay. */
 public final class HiddenFieldCases {
     /** The classes that the application must list in {@code idempotent.http.repeatable-providers}. */
     public static final String REPEATABLE_PROVIDERS =
@@ -30,10 +30,12 @@ public final class HiddenFieldCases {
     public static final String CLAIM_SETTING = Hirings.HiringsByClaim.class.getName() + "/Idempotent/durability";
 
     private static final String GONE = "answer-gone";
+    private static final String NOT_ALLOWED = "not-allowed";
+    private static final String ONLY_STATUS = "204 [] ";
     private static final String IN_PROGRESS = "in-progress";
 
     private final Client client;
-    private final boolean recognizesRetries;
+    private final boolean allowsGuests;
 
     /** Sends POST requests without a body. */
     public interface Client {
@@ -41,11 +43,6 @@ public final class HiddenFieldCases {
 
         /** Returns the headers that authenticate a user, or those of an anonymous request if the name is empty. */
         Map<String, String> login(String user);
-
-        /** Returns whether the application has a {@code PrincipalResolver}, which is asked only after the commit. */
-        default boolean hasResolver() {
-            return false;
-        }
     }
 
     /** Says who hides the salary, and names the method that it belongs to. */
@@ -70,7 +67,7 @@ public final class HiddenFieldCases {
         GETTER("payslip"),
         MAPPER("thrown"),
         XML_ADAPTER("xml"),
-        /** The analysis does not see that this adapter reads the view. */
+        /** This adapter reads the view through an interface. */
         UNSEEN_XML_ADAPTER("xml"),
         DECLARED_XML_ADAPTER("xml"),
         XML_ADAPTER_OF_PACKAGE("xml"),
@@ -100,6 +97,16 @@ public final class HiddenFieldCases {
         boolean addsHeader() {
             return this == HEADER || this == HEADER_WITHOUT_BODY || this == HEADER_WITHOUT_INTERCEPTOR;
         }
+
+        /** Returns whether a filter, an interceptor, a writer or a mapper without a declaration gets the response. */
+        boolean passesUndeclaredProvider() {
+            return !isDeclared() && !isOfEntity();
+        }
+
+        /** Returns whether the entity's own getter, adapter or callback hides the salary. */
+        boolean isOfEntity() {
+            return this == GETTER || this == DECLARED_GETTER || writesXml();
+        }
     }
 
     /** Says why the salary is hidden: because the method has asked for that, or because the caller is outside the office. */
@@ -111,7 +118,13 @@ public final class HiddenFieldCases {
     enum Key {
         HEADER,
         ARGUMENT,
-        CLAIM
+        CLAIM,
+        SHARED,
+        PAUSED_HEADER;
+
+        boolean isHeader() {
+            return this == HEADER || this == PAUSED_HEADER;
+        }
     }
 
     /** Says when the duplicate arrives. */
@@ -143,37 +156,26 @@ public final class HiddenFieldCases {
                 case AFTER_COMMIT -> key != Key.HEADER;
             };
             return canBeStaged
+                    && (key != Key.PAUSED_HEADER || moment == Moment.AFTER_COMMIT)
+                    && !(key == Key.SHARED && isAnonymous)
                     && !(hider.isDeclared() && reason == Reason.METHOD)
                     && !(hider.needsResponse() && result.equals("entity"))
                     && !(hider == Hider.MAPPER && key == Key.CLAIM);
         }
 
-        /** Returns whether the commit stores all that a duplicate needs, because the response passes no provider. */
-        boolean isCompleteAtCommit(Client client) {
-            if (result.equals("entity")) {
-                return hider == Hider.DECLARED_GETTER || hider == Hider.DECLARED_XML_ADAPTER;
-            }
-            // Redis holds a reserved key until its Response is sent, but knows nothing of a claim.
-            boolean passesNoProvider = EnumSet.of(
-                            Hider.GETTER, Hider.DECLARED_GETTER, Hider.UNSEEN_XML_ADAPTER, Hider.DECLARED_XML_ADAPTER)
-                    .contains(hider);
-            return passesNoProvider && key == Key.CLAIM && !client.hasResolver();
+        /** Returns whether the commit is certain to store all that a duplicate needs. */
+        boolean isCompleteAtCommit() {
+            return !hider.passesUndeclaredProvider() && reason == Reason.CALLER && hider != Hider.XML_CALLBACK;
         }
 
         /** A key in a header belongs to its user. Without providers, its response is fixed for whoever has the key. */
         List<Asker> askers() {
-            return key == Key.HEADER && (!isAnonymous || hider == Hider.GETTER || hider == Hider.UNSEEN_XML_ADAPTER)
-                    ? List.of(Asker.SAME_CALLER)
-                    : List.of(Asker.values());
+            boolean isFixed = key == Key.HEADER && hider.isOfEntity();
+            return key.isHeader() && (!isAnonymous || isFixed) ? List.of(Asker.SAME_CALLER) : List.of(Asker.values());
         }
 
-        /**
-         * The application's own writer and a callback of JAXB run only for the response that is sent, so the record has
-         * no draft of a response.
-         */
-        boolean canBeRebuilt() {
-            return (hider != Hider.WRITER && hider != Hider.XML_CALLBACK)
-                    || (key != Key.HEADER && result.equals("entity"));
+        boolean hasOnlyStatus() {
+            return hider == Hider.HEADER_WITHOUT_BODY;
         }
     }
 
@@ -181,9 +183,9 @@ public final class HiddenFieldCases {
         this(client, true);
     }
 
-    /** The second argument is the application's value of {@code idempotent.http.recognize-retries}. */
-    public HiddenFieldCases(Client client, boolean recognizesRetries) {
-        this.recognizesRetries = recognizesRetries;
+    /** The second argument is the application's value of {@code idempotent.http.allow-anonymous}. */
+    public HiddenFieldCases(Client client, boolean allowsGuests) {
+        this.allowsGuests = allowsGuests;
         this.client = client;
     }
 
@@ -248,49 +250,34 @@ public final class HiddenFieldCases {
     }
 
     /**
-     * Returns what each duplicate of each case gets if the node has died right after the commit.
+     * Returns a line for each duplicate that gets something else than the rules say, if the node has died right after the
+     * commit.
      *
      * @param saveRecord saves the newest record, and returns a task that restores it
      */
-    public Map<String, String> sendDuplicatesAfterCrash(Supplier<Runnable> saveRecord) {
-        Map<Case, String> keys = new LinkedHashMap<>();
-        for (Case one : cases(1)) {
-            if (one.moment() == Moment.AFTER_COMMIT) {
-                keys.put(one, stageCrash(one, saveRecord));
+    public List<String> findBreachesAfterCrash(List<Case> cases, Supplier<Runnable> saveRecord) {
+        List<Crash> crashes = cases.stream()
+                .filter(one -> one.moment() == Moment.AFTER_COMMIT)
+                .map(one -> stageCrash(one, saveRecord))
+                .toList();
+        List<String> breaches = new ArrayList<>();
+        for (Crash crash : crashes) {
+            for (Asker asker : crash.of().askers()) {
+                Set<String> allowed = allowedAfterCrash(crash, asker);
+                String seen = retry(crash.of(), asker, crash.key());
+                if (!allowed.contains(seen)) {
+                    breaches.add(crash.of() + ": " + asker + " got " + seen + " instead of " + allowed);
+                }
             }
         }
-        Map<String, String> responses = new LinkedHashMap<>();
-        keys.forEach((one, key) ->
-                one.askers().forEach(asker -> responses.put(one + " " + asker, retry(one, asker, key))));
-        return responses;
+        return breaches;
     }
 
-    /**
-     * Returns a line for each duplicate that gets a hidden salary in XML if the node has died right after the commit.
-     * Only the analysis can prevent that, so the adapter that it misses is left out.
-     *
-     * @param saveRecord saves the newest record, and returns a task that restores it
-     */
-    public List<String> findXmlLeaksAfterCrash(Supplier<Runnable> saveRecord) {
-        Map<Case, String> keys = new LinkedHashMap<>();
-        for (Case one : xmlCases(1)) {
-            if (one.moment() == Moment.AFTER_COMMIT && one.hider() != Hider.UNSEEN_XML_ADAPTER) {
-                keys.put(one, stageCrash(one, saveRecord));
-            }
-        }
-        List<String> leaks = new ArrayList<>();
-        keys.forEach((one, key) -> {
-            Asker asker = one.reason() == Reason.METHOD ? Asker.SAME_CALLER : Asker.OUTSIDER;
-            String seen = retry(one, asker, key);
-            if (!seen.matches("(?s)20.*|" + GONE) || seen.contains(Hirings.SALARY)) {
-                leaks.add(one + ": " + asker + " got " + seen);
-            }
-        });
-        return leaks;
-    }
+    /** Holds the key and the response of a first request whose record is as its commit has left it. */
+    private record Crash(Case of, String key, String first) {}
 
-    /** Sends a first request, undoes what is stored after its commit, and returns its key. */
-    private String stageCrash(Case one, Supplier<Runnable> saveRecord) {
+    /** Sends a first request, and undoes what is stored after its commit. */
+    private Crash stageCrash(Case one, Supplier<Runnable> saveRecord) {
         String key = UUID.randomUUID().toString();
         String place = Hiders.CommitPause.PREFIX + key;
         disturb("hold", place);
@@ -301,7 +288,7 @@ public final class HiddenFieldCases {
         first.join();
         retry(one, Asker.SAME_CALLER, key);
         restoreRecord.run();
-        return key;
+        return new Crash(one, key, first.join());
     }
 
     private String first(Case one, String key, Map<Asker, CompletableFuture<String>> early) {
@@ -315,7 +302,7 @@ public final class HiddenFieldCases {
         disturb("hold", place);
         CompletableFuture<String> first = send(one, Asker.SAME_CALLER, key);
         disturb("await", place);
-        if (one.isCompleteAtCommit(client)) {
+        if (one.isCompleteAtCommit() && one.key() == Key.CLAIM) {
             for (Asker asker : one.askers()) {
                 early.put(asker, send(one, asker, key).thenApply(seen -> seen.replace(IN_PROGRESS, "a needless wait")));
                 early.get(asker).join();
@@ -334,37 +321,82 @@ public final class HiddenFieldCases {
         return first.join();
     }
 
+    /** Says how the sender of a duplicate is related to the first caller. */
+    private enum Relation {
+        FIRST_CALLER,
+        SHARER,
+        STRANGER
+    }
+
+    /** This is the rule of callers. */
+    private Relation relate(Case one, Asker asker) {
+        if (one.key().isHeader()) {
+            return Relation.FIRST_CALLER;
+        }
+        if (one.isAnonymous() && !allowsGuests) {
+            return Relation.STRANGER;
+        }
+        if (asker == Asker.SAME_CALLER) {
+            return Relation.FIRST_CALLER;
+        }
+        return one.key() == Key.SHARED || one.isAnonymous() ? Relation.SHARER : Relation.STRANGER;
+    }
+
     /** This is the oracle. */
     private Set<String> allowed(Case one, Asker asker, String first) {
+        Relation relation = relate(one, asker);
+        if (relation == Relation.STRANGER && !one.hasOnlyStatus()) {
+            return Set.of(NOT_ALLOWED);
+        }
         if (one.moment() == Moment.AFTER_FILTER_THREW) {
             return Set.of(GONE);
         }
-        if (asker == Asker.SAME_CALLER) {
-            return Set.of(first);
+        if (relation != Relation.FIRST_CALLER) {
+            return allowedToAnother(one, asker, first);
         }
-        String own = send(one, asker, UUID.randomUUID().toString()).join();
-        if (isOneAnonymousCaller(one)) {
-            // This is the price of recognizing retries. Declared code and an interceptor's stream can still hide the
-            // salary.
-            boolean mayHide = one.hider().isDeclared() || one.hider() == Hider.INTERCEPTOR_STREAM;
-            return mayHide ? Set.copyOf(List.of(first, own)) : Set.of(first);
+        // A guest with the header key counts as the first caller. The providers run again, and may hide more.
+        boolean mayHideMore = one.hider().isDeclared()
+                || one.hider() == Hider.FILTER_STREAM
+                || one.hider() == Hider.INTERCEPTOR_STREAM;
+        return asker == Asker.OUTSIDER && mayHideMore
+                ? Set.copyOf(List.of(first, requestOwnResponse(one, asker)))
+                : Set.of(first);
+    }
+
+    private Set<String> allowedToAnother(Case one, Asker asker, String first) {
+        if (one.hasOnlyStatus()) {
+            return Set.of(ONLY_STATUS);
         }
+        if (one.hider().passesUndeclaredProvider()) {
+            return Set.of(GONE);
+        }
+        String own = requestOwnResponse(one, asker);
         if (one.hider().isDeclared()) {
             return Set.of(own);
         }
-        if (one.hider().addsHeader()) {
-            // A filter's header is left out if it differs from the one that was sent.
-            return Set.of(own.length() < first.length() ? own : first);
-        }
-        if (!own.equals(first) || !one.canBeRebuilt()) {
+        if (!own.equals(first)) {
             return Set.of(GONE);
         }
-        // What the method has hidden may or may not be hidden again without it.
-        return first.contains(Hirings.SALARY) ? Set.of(first) : Set.of(first, GONE);
+        return one.isCompleteAtCommit() ? Set.of(first) : Set.of(first, GONE);
     }
 
-    private boolean isOneAnonymousCaller(Case one) {
-        return one.isAnonymous() && one.key() == Key.HEADER && recognizesRetries;
+    private Set<String> allowedAfterCrash(Crash crash, Asker asker) {
+        Case one = crash.of();
+        if (one.hasOnlyStatus()) {
+            return Set.of(ONLY_STATUS);
+        }
+        Set<String> usual = allowed(one, asker, crash.first());
+        if (usual.contains(NOT_ALLOWED) || one.isCompleteAtCommit()) {
+            return usual;
+        }
+        // An entity that has hidden its salary cannot always be deserialized, and its draft is then not stored.
+        return one.hider().passesUndeclaredProvider()
+                ? Set.of(GONE)
+                : Stream.concat(usual.stream(), Stream.of(GONE)).collect(Collectors.toSet());
+    }
+
+    private String requestOwnResponse(Case one, Asker asker) {
+        return send(one, asker, UUID.randomUUID().toString()).join();
     }
 
     /** The client can have its response before the record has it. */
@@ -382,10 +414,9 @@ public final class HiddenFieldCases {
         Map<String, String> headers = new HashMap<>(client.login(one.isAnonymous() ? "" : user));
         headers.put("Idempotency-Key", key);
         headers.put(Hiders.ADDRESS, asker == Asker.OUTSIDER ? Hiders.OUTSIDE : "office");
-        // If anonymous callers are compared, only equal requests have the same caller, and the colleague is the real
-        // retry.
-        // The outsider then differs in nothing but the header that a request filter removes.
-        if (asker == Asker.COLLEAGUE || !one.isAnonymous() || isOneAnonymousCaller(one)) {
+        // Guests under a key expression are one caller only if their requests are equal. The outsider then differs in
+        // nothing but the header that a request filter removes.
+        if (asker == Asker.COLLEAGUE || !one.isAnonymous() || one.key().isHeader()) {
             headers.putAll(Wire.newHeaders());
             headers.put("X-Azure-Ref", UUID.randomUUID().toString());
         }
@@ -400,11 +431,12 @@ public final class HiddenFieldCases {
         }
     }
 
-    /** Returns the code of a conflict, or status, salary header and body. */
+    /** Returns the code of a rejection, or status, salary header and body. */
     private static String seen(HttpResponse<byte[]> response) {
         String body = Wire.body(response);
         List<String> salary = response.headers().allValues(Hiders.SALARY_HEADER);
-        if (response.statusCode() == 409 && salary.isEmpty() && !body.contains(Hirings.SALARY)) {
+        boolean isRejection = response.statusCode() == 409 || response.statusCode() == 403;
+        if (isRejection && salary.isEmpty() && !body.contains(Hirings.SALARY)) {
             return body.replaceAll("(?s)\\{.*\"code\":\"([a-z-]+)\".*", "$1");
         }
         return response.statusCode() + " " + salary + " " + body;

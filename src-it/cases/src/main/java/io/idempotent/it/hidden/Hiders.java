@@ -61,7 +61,7 @@ public final class Hiders {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Intercepted {}
 
-    /** Binds a filter that the analysis finds opaque. */
+    /** Binds a filter that only reads the response. */
     @NameBinding
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Opaque {}

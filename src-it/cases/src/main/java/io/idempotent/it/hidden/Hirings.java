@@ -276,4 +276,20 @@ public abstract class Hirings {
     @Idempotent(key = "#{id}")
     @Hiders.Pausable
     public static class HiringsByClaim extends Hirings {}
+
+    /** Takes its key from the header, and can be held after its commit. */
+    @Path("hirings/PAUSED_HEADER")
+    @ApplicationScoped
+    @Transactional
+    @Idempotent(type = KeyType.HEADER, anonymous = AnonymousAccess.ALLOW, replayOn = Declined.class)
+    @Hiders.Pausable
+    public static class HiringsByPausedHeader extends Hirings {}
+
+    /** Shares its results between all callers with the same key. */
+    @Path("hirings/SHARED")
+    @ApplicationScoped
+    @Transactional
+    @Idempotent(key = "#{id}", shared = true, replayOn = Declined.class)
+    @Hiders.Pausable
+    public static class SharedHirings extends Hirings {}
 }

@@ -56,7 +56,7 @@ public final class OrdinaryCases {
 
         /** Returns whether its retries may be rejected, because its method lacks {@code anonymous = ALLOW}. */
         public boolean demandsAllow() {
-            return key == Key.EXPRESSION && user.isEmpty() && (filter == Filter.BODY_LOG || filter == Filter.ENVELOPE);
+            return key == Key.EXPRESSION && user.isEmpty();
         }
     }
 
@@ -123,12 +123,12 @@ public final class OrdinaryCases {
             return isAllowAdvised(one) ? List.of() : List.of(one + ": no warning advises anonymous = ALLOW");
         }
         List<String> breaches = new ArrayList<>(differences(first, retry));
+        // Only a declared filter may give a replay a header with another value than the first response had.
+        List<String> ownToken =
+                one.filter() == Filter.DECLARED_CORS ? retry.request().headers().allValues("traceparent") : List.of();
         if (breaches.isEmpty()
-                && one.filter() == Filter.CORS
-                && !retry.headers()
-                        .allValues(OrdinaryFilters.PER_REQUEST)
-                        .equals(retry.request().headers().allValues("traceparent"))) {
-            breaches.add(one + ": the retry lacks the header that its filter has set");
+                && !retry.headers().allValues(OrdinaryFilters.PER_REQUEST).equals(ownToken)) {
+            breaches.add(one + ": the retry has the tokens " + retry.headers().allValues(OrdinaryFilters.PER_REQUEST));
         }
         return breaches;
     }
@@ -150,19 +150,22 @@ public final class OrdinaryCases {
                 : List.of(first.of() + ": got " + seen(retry) + " instead of a replay of " + first.response());
     }
 
-    /** Sends a duplicate that may count as another caller's. It may be rejected, but must not get other data. */
-    public List<String> alterations(Sent first, String user) {
+    /** Sends another user's duplicate, and returns a line unless it is rejected or gets only a status. */
+    public List<String> leaks(Sent first, String user) {
         HttpResponse<byte[]> duplicate = send(first.of(), first.key(), user);
-        return seen(duplicate).equals(GONE) ? List.of() : differences(first, duplicate);
+        boolean hasOnlyStatus = first.response().matches("\\d+ \\[] ");
+        String expected = hasOnlyStatus ? first.response() : "not-allowed";
+        return seen(duplicate).equals(expected)
+                ? List.of()
+                : List.of(first.of() + ": " + user + " got " + seen(duplicate));
     }
 
     /** A server can write its log after it has responded. */
     private boolean isAllowAdvised(Case one) {
         String filter = one.filter().name().replace("_", "");
-        String warning = "(?i).*IDEMPOTENT-481 \\S*#" + filter + one.returns() + "\\(.*see the body: \\S*" + filter
-                + ".*set anonymous = ALLOW.*";
+        String warning = "(?i).*IDEMPOTENT-482 \\S*#" + filter + one.returns() + "\\(.*set anonymous = ALLOW.*";
         Predicate<String> hasWarning =
-                all -> all.lines().anyMatch(line -> line.contains("IDEMPOTENT-481") && line.matches(warning));
+                all -> all.lines().anyMatch(line -> line.contains("IDEMPOTENT-482") && line.matches(warning));
         return hasWarning.test(repeat(log, hasWarning, Duration.ofSeconds(5)));
     }
 
@@ -187,9 +190,9 @@ public final class OrdinaryCases {
         return last;
     }
 
-    /** Returns the code of a conflict, or status, location and body. */
+    /** Returns the code of a rejection, or status, location and body. */
     private static String seen(HttpResponse<byte[]> response) {
-        return response.statusCode() == 409
+        return response.statusCode() == 409 || response.statusCode() == 403
                 ? Wire.body(response).replaceAll("(?s).*\"code\":\"([a-z-]+)\".*", "$1")
                 : response.statusCode() + " " + response.headers().allValues("Location") + " " + Wire.body(response);
     }

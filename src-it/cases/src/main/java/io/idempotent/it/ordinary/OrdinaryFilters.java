@@ -69,6 +69,7 @@ public final class OrdinaryFilters {
         @Override
         public void filter(ContainerRequestContext request, ContainerResponseContext response) {
             response.getHeaders().add("Access-Control-Allow-Origin", "*");
+            response.getHeaders().add(PER_REQUEST, request.getHeaderString("traceparent"));
         }
     }
 

@@ -67,6 +67,11 @@ final class IdentityProvider implements AutoCloseable {
         return signJwt(account, Instant.now().minus(LIFETIME.multipliedBy(2)));
     }
 
+    /** Returns the JWT of another person, who has the account's name. */
+    String signJwtOfNamesake(Account account) {
+        return sign(claims(account, Instant.now()).add("sub", "another " + account.userName()));
+    }
+
     String issueOpaqueToken(Account account) {
         String token = UUID.randomUUID().toString();
         opaqueTokens.put(token, account);
@@ -79,9 +84,13 @@ final class IdentityProvider implements AutoCloseable {
     }
 
     private String signJwt(Account account, Instant issued) {
+        return sign(claims(account, issued));
+    }
+
+    private String sign(JsonObjectBuilder claims) {
         JsonObject header = Json.createObjectBuilder(Map.of("alg", "RS256", "typ", "JWT", "kid", KEY_ID))
                 .build();
-        String content = encode(header) + "." + encode(claims(account, issued).build());
+        String content = encode(header) + "." + encode(claims.build());
         try {
             Signature signature = Signature.getInstance("SHA256withRSA");
             signature.initSign(keys.getPrivate());

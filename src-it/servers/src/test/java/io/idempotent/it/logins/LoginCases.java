@@ -40,6 +40,9 @@ final class LoginCases {
     private final Client bob;
     private final Client guest;
 
+    /** Has Ann's name, but another subject in the JWT. */
+    private final Client namesake;
+
     /** Claims to be Ann, but has invalid credentials. */
     private final Client impostor;
 
@@ -48,6 +51,7 @@ final class LoginCases {
         this.login = login;
         this.ann = new Client(application, () -> login.credentials(Account.ANN, provider));
         this.bob = new Client(application, () -> login.credentials(Account.BOB, provider));
+        this.namesake = new Client(application, () -> Login.bearer(provider.signJwtOfNamesake(Account.ANN)));
         this.guest = Client.guest(application);
         this.impostor = new Client(application, () -> login.invalidCredentials(Account.ANN, provider));
     }
@@ -63,10 +67,13 @@ final class LoginCases {
                 }));
         Stream<Executable> roles =
                 hasRoles ? Stream.of(named("replay without the role", this::assertReplayNeedsRole)) : Stream.empty();
+        Stream<Executable> namesakes =
+                login == Login.JWT ? Stream.of(named("namesake", this::assertNamesakeIsRejected)) : Stream.empty();
         Stream<Executable> others = Stream.of(
                 named("personal response", () -> assertResponseStaysPersonal("invoices/personal")),
+                named("result of a bean", this::assertResultStaysPersonal),
                 named("console", this::assertConsoleServesOperator));
-        return Stream.of(orders, roles, others).flatMap(cases -> cases);
+        return Stream.of(orders, roles, namesakes, others).flatMap(cases -> cases);
     }
 
     /** Returns the cases of methods that run on an event loop of Quarkus. */
@@ -87,7 +94,7 @@ final class LoginCases {
                 Reply ofAnn = ann.post(path, key);
                 Reply ofImpostor = impostor.post(path, key);
                 assertThat(ofAnn.status()).as(path).isEqualTo(200);
-                assertThat(ofImpostor.status()).as(path).isIn(200, 401, 409);
+                assertThat(ofImpostor.status()).as(path).isIn(200, 401, 403);
                 assertThat(ofImpostor.body()).as(path).isNotEqualTo(ofAnn.body());
             }
         });
@@ -141,7 +148,45 @@ final class LoginCases {
         assertThat(first.body()).as("what the response filter adds").contains(" for ");
         assertThat(ann.post(path, key)).isEqualTo(new Reply(200, first.body(), true));
         assertThat(List.of(bob.post(path, key), guest.post(path, key)))
-                .allMatch(reply -> reply.status() == 409 && reply.body().contains("answer-gone"), "is withheld");
+                .allMatch(LoginCases::isNotAllowed, "is rejected");
+    }
+
+    private void assertResultStaysPersonal() {
+        String key = newKey();
+        Reply first = ann.post("invoices/bean", key);
+
+        assertThat(first.status()).isEqualTo(200);
+        assertThat(List.of(bob.post("invoices/bean", key), guest.post("invoices/bean", key)))
+                .allMatch(LoginCases::isNotAllowed, "is rejected");
+        assertThat(ann.post("invoices/bean", key).body()).isEqualTo(first.body());
+    }
+
+    private void assertNamesakeIsRejected() {
+        for (String path : List.of("orders/unannotated/header", "orders/unannotated/bean", "invoices/bean")) {
+            String key = newKey();
+            assertThat(ann.post(path, key).status()).as(path).isEqualTo(200);
+
+            assertThat(namesake.post(path, key)).as(path).matches(LoginCases::isNotAllowed, "is rejected");
+        }
+    }
+
+    /** Returns the case of a WAR, whose servlet calls a bean. */
+    Executable inServlet() {
+        return named("servlet", () -> {
+            String key = newKey();
+            Reply first = ann.post("invoices/bean", key);
+
+            assertThat(first.status()).isEqualTo(200);
+            assertThat(guest.post("servlet/invoice", key).body()).as("a guest").isEqualTo("NOT_ALLOWED");
+            assertThat(bob.post("servlet/invoice", key).body())
+                    .as("another user")
+                    .isEqualTo("NOT_ALLOWED");
+            assertThat(guest.post("servlet/invoice", newKey()).body()).startsWith("order ");
+        });
+    }
+
+    private static boolean isNotAllowed(Reply reply) {
+        return reply.status() == 403 && reply.body().contains("not-allowed");
     }
 
     private void assertReplayNeedsRole() {

@@ -49,6 +49,7 @@ final class LoginWars {
         WebArchive war = TestArchives.war(Libraries.own(), lines, "idempotent.datasource=java:app/jdbc/shop")
                 .addPackage(OrderResource.class.getPackage())
                 .addClasses(login)
+                .addClass(InvoiceServlet.class)
                 .setWebXML(new StringAsset(WEB_XML.formatted(name)))
                 // WildFly shows an application its H2 only on request.
                 .setManifest(new StringAsset("Manifest-Version: 1.0\nDependencies: com.h2database.h2\n"));

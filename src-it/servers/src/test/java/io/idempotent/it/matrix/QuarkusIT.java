@@ -66,7 +66,7 @@ class QuarkusIT extends ServerSuite {
 
             assertThat(jackson.log())
                     .doesNotContain("IDEMPOTENT-451")
-                    .containsOnlyOnce("IDEMPOTENT-480 net.gateway.Redactions$Blanking");
+                    .containsOnlyOnce("net.gateway.Redactions.Blanking is not declared repeatable");
             ResponseComparison declared = new ResponseComparison(http, "declared", List.of("optional", "argument"));
             ResponseComparison xml = new ResponseComparison(http, "xml", List.of("optional", "argument"));
             assertAll(

@@ -23,7 +23,6 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 /** Checks the HTTP settings from a config source that Quarkus reads only at run time. */
 final class RunTimeSettings {
     static final String SETTINGS = """
-            idempotent.http.recognize-retries=false
             idempotent.http.allow-anonymous=true
             idempotent.http.key-header=X-Key
             idempotent.max-result=2000
@@ -52,9 +51,9 @@ final class RunTimeSettings {
                         .contains("X-Key")
                         .doesNotContain("Idempotency-Key"),
                 () -> assertThat(log)
-                        .containsPattern("IDEMPOTENT-480 .*Mask.* gets answer-gone")
+                        .containsPattern("Mask.* is not declared repeatable")
                         .doesNotContainPattern(
-                                "IDEMPOTENT-480 net.gateway.Redactions.Blanking|IDEMPOTENT-175 .*SettingsResource"));
+                                "Redactions.Blanking is not declared|IDEMPOTENT-175 .*SettingsResource"));
     }
 
     private static void assertKeyHeader(Http http) {

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the generated test of hidden fields in real servers, with {@code idempotent.http.recognize-retries=false}.
- * {@link OrdinaryRetriesIT} runs it with the default.
+ * Runs the generated test of hidden fields in real servers, with the default for guests.
+ * {@link OrdinaryRetriesIT} runs it with {@code idempotent.http.allow-anonymous=true}.
  */
 @Tag("slow")
 public class ExactReplayIT {
@@ -84,8 +84,6 @@ public class ExactReplayIT {
                 server) {
             server.start(
                     Map.of(
-                            "IDEMPOTENT_HTTP_RECOGNIZE_RETRIES",
-                            "false",
                             HiddenFieldCases.CLAIM_SETTING
                                     .replaceAll("\\W", "_")
                                     .toUpperCase(Locale.ROOT),
@@ -103,10 +101,9 @@ public class ExactReplayIT {
         }
     }
 
-    record Client(Http http, boolean hasResolver) implements HiddenFieldCases.Client {
-        /** The Quarkus application with Jackson excludes the scenarios' resolver. */
+    record Client(Http http) implements HiddenFieldCases.Client {
         Client(ServerUnderTest server, Deployment application) {
-            this(new Http(server.address(application)), !(server instanceof QuarkusServer));
+            this(new Http(server.address(application)));
         }
 
         @Override

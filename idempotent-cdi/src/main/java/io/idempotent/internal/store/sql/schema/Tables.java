@@ -18,6 +18,7 @@ import io.idempotent.internal.store.sql.Dialect.IndexColumn;
 import io.idempotent.internal.store.sql.Migration;
 import io.idempotent.internal.store.sql.Row;
 import io.idempotent.internal.store.sql.statement.TableNames;
+import io.idempotent.internal.value.outcome.CallerTag;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Fingerprint;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +30,8 @@ import static io.idempotent.internal.store.sql.schema.Column.text;
 /** Inspects the tables that the statements of a connection would use, in whichever schema the database finds them. */
 final class Tables {
 
-    /** The number of bytes that are stored in addition to a result: its kind, and the ids of the trace and the span. */
-    private static final int ENVELOPE = 26;
+    /** The number of bytes that are stored in addition to a result: its kind, its trace and its caller. */
+    private static final int ENVELOPE = 26 + CallerTag.LENGTH;
 
     /** The columns that the reservation table must have. */
     private static final List<Column> RESERVATIONS = List.of(

@@ -9,8 +9,6 @@ import java.util.List;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
 
-import io.idempotent.jaxrs.RepeatableProvider;
-
 /** The root of the endpoints, and the bodies of their requests and responses. */
 @ApplicationPath("api")
 public class OrderApplication extends Application {
@@ -18,13 +16,8 @@ public class OrderApplication extends Application {
     public record Order(String id, long cents, String currency, String note, List<Line> lines) {}
 
     /** One article of an order, which the receipt repeats. */
-    @RepeatableProvider
     public record Line(String article, String name, int amount, BigDecimal price, LocalDate delivery) {}
 
-    /** The body of a response. One undeclared record makes the whole body undeclared. */
+    /** The body of a response. */
     public record Receipt(String order, String number, List<Line> lines) {}
-
-    /** The same body, with all of its records declared. */
-    @RepeatableProvider
-    public record DeclaredReceipt(String order, String number, List<Line> lines) {}
 }

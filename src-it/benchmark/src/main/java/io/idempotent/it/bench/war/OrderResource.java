@@ -14,9 +14,9 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 
+import io.idempotent.AnonymousAccess;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
-import io.idempotent.it.bench.war.OrderApplication.DeclaredReceipt;
 import io.idempotent.it.bench.war.OrderApplication.Order;
 import io.idempotent.it.bench.war.OrderApplication.Receipt;
 
@@ -73,17 +73,21 @@ public class OrderResource {
     @POST
     @Path("expression")
     @Transactional
-    @Idempotent(name = "order-by-expression", key = "#{key}", payload = "#{order}")
+    @Idempotent(name = "order-by-expression", key = "#{key}", payload = "#{order}", anonymous = AnonymousAccess.ALLOW)
     public Receipt withExpression(@HeaderParam(KEY) String key, Order order) throws SQLException {
         return ledger.book(order);
     }
 
     @POST
-    @Path("declared")
+    @Path("shared")
     @Transactional
-    @Idempotent(name = "order-declared", key = "#{key}", payload = "#{order}")
-    public DeclaredReceipt withDeclaredRecords(@HeaderParam(KEY) String key, Order order) throws SQLException {
-        Receipt receipt = ledger.book(order);
-        return new DeclaredReceipt(receipt.order(), receipt.number(), receipt.lines());
+    @Idempotent(
+            name = "shared-order",
+            key = "#{key}",
+            payload = "#{order}",
+            anonymous = AnonymousAccess.ALLOW,
+            shared = true)
+    public Receipt withSharedResult(@HeaderParam(KEY) String key, Order order) throws SQLException {
+        return ledger.book(order);
     }
 }

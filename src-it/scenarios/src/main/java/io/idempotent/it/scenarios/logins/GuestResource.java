@@ -29,7 +29,7 @@ public class GuestResource {
     @POST
     @Path("webhook/argument")
     @Transactional
-    @Idempotent(name = "webhook-argument", key = "#{id}")
+    @Idempotent(name = "webhook-argument", key = "#{id}", anonymous = AnonymousAccess.ALLOW)
     public String receiveById(@HeaderParam(OrderResource.KEY) String id, String event) {
         return Orders.create();
     }

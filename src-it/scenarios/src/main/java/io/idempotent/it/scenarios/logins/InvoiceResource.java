@@ -36,6 +36,15 @@ public class InvoiceResource {
     @Inject
     Addressee addressee;
 
+    @Inject
+    Orders orders;
+
+    @POST
+    @Path("bean")
+    public String throughBean(@HeaderParam(OrderResource.KEY) String id) {
+        return orders.invoice(id);
+    }
+
     @POST
     @Path("personal")
     @Addressed
@@ -52,7 +61,7 @@ public class InvoiceResource {
     @Path("internal")
     @RolesAllowed(OPERATOR)
     @Transactional
-    @Idempotent(name = "internal-invoice", key = "#{id}")
+    @Idempotent(name = "internal-invoice", key = "#{id}", shared = true)
     public Response internal(@HeaderParam(OrderResource.KEY) String id) {
         return Response.ok(Orders.create()).build();
     }

@@ -22,4 +22,11 @@ public class Orders {
     public String place(String key, String cart) {
         return create();
     }
+
+    /** All users reach the same record here. */
+    @Transactional
+    @Idempotent(name = "invoice", key = "#{id}")
+    public String invoice(String id) {
+        return create();
+    }
 }

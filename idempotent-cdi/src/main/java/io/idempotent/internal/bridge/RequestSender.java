@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.bridge;
+
+import java.security.Principal;
+import java.util.Optional;
+
+/** Tells who has sent the current JAX-RS request. Each method is called only if an idempotent call needs its value. */
+public interface RequestSender {
+    /** Returns the principal of the request's security context. This can authenticate the request, and can throw. */
+    Optional<Principal> principal();
+
+    /** Returns the header {@code Authorization}, without the password of the scheme Basic. */
+    Optional<String> credential();
+
+    /** Returns a text that is equal only for requests with the same URL, headers and client certificate. */
+    String describeRequest();
+}
