@@ -14,6 +14,16 @@ public interface ConsoleData {
     /** Reads a record by its id. Returns empty if the record has changed since that id was given out. */
     Optional<RecordDetails> readDetails(String id);
 
+    /** Reads the record that an id refers to, even if it has changed since. Returns empty if it has been deleted. */
+    Optional<CurrentCall> readCurrent(String id);
+
+    /**
+     * Checks a result like {@code happenedWithJson}, but stores nothing.
+     *
+     * @return the result as a retry would get it, as JSON; empty if the record has changed
+     */
+    Optional<String> previewResult(String id, String json);
+
     /** Returns this node's calls of the last hour, oldest first. */
     List<CallCounts> countLastHour();
 

@@ -12,6 +12,7 @@ import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.WhenInProgress;
 import io.idempotent.internal.bridge.CallCounts;
 import io.idempotent.internal.bridge.ConsoleData;
+import io.idempotent.internal.bridge.CurrentCall;
 import io.idempotent.internal.bridge.RecordDetails;
 import io.idempotent.internal.bridge.SearchResult;
 import io.idempotent.internal.bridge.SearchResult.Gap;
@@ -49,6 +50,16 @@ final class ConsoleBridge implements ConsoleData {
     @Override
     public Optional<RecordDetails> readDetails(String id) {
         return runtime.createRecords().readDetails(id);
+    }
+
+    @Override
+    public Optional<CurrentCall> readCurrent(String id) {
+        return runtime.createRecords().readCurrent(id);
+    }
+
+    @Override
+    public Optional<String> previewResult(String id, String json) {
+        return runtime.createRecords().previewResult(id, json);
     }
 
     @Override

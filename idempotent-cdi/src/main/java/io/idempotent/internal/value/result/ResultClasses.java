@@ -58,10 +58,13 @@ final class ResultClasses {
     }
 
     private static boolean hasMapping(Class<?> type) {
-        return JsonValue.class.isAssignableFrom(type)
-                || annotations(type)
-                        .anyMatch(annotation -> annotation.getPackageName().equals(JsonbProperty.class.getPackageName())
-                                && !NEUTRAL.contains(annotation));
+        return JsonValue.class.isAssignableFrom(type) || annotations(type).anyMatch(ResultClasses::isMapping);
+    }
+
+    /** Returns whether an annotation tells JSON-B to change a value. */
+    static boolean isMapping(Class<?> annotation) {
+        return annotation.getPackageName().equals(JsonbProperty.class.getPackageName())
+                && !NEUTRAL.contains(annotation);
     }
 
     /** Returns whether an adapter or deserializer of the application reads the class, or one of its members. */

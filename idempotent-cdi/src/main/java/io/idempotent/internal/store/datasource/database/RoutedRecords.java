@@ -17,6 +17,7 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.PeriodicJob;
+import io.idempotent.internal.bridge.CurrentCall;
 import io.idempotent.internal.bridge.RecordDetails;
 import io.idempotent.internal.bridge.SearchResult;
 import io.idempotent.internal.store.sql.admin.OperatorRecords;
@@ -91,6 +92,19 @@ public abstract class RoutedRecords implements OperatorRecords {
         return on(id, OperatorRecords::readDetails)
                 .map(details -> details.mapRecord(
                         local -> withIdSuffix(local, id.substring(local.id().length()))));
+    }
+
+    @Override
+    public Optional<CurrentCall> readCurrent(String id) {
+        return on(
+                id,
+                (records, local) -> records.readCurrent(local)
+                        .map(call -> call.mapRecord(found -> withIdSuffix(found, id.substring(local.length())))));
+    }
+
+    @Override
+    public Optional<String> previewResult(String id, String json) {
+        return on(id, (records, local) -> records.previewResult(local, json));
     }
 
     @Override
