@@ -4,11 +4,13 @@ const BOOKS = ["guarded", "unguarded"];
 const LABELS = { guarded: "With @Idempotent", unguarded: "Without @Idempotent" };
 const SHOWN = 100;
 const REFRESH_MILLIS = 3000;
+const TIMEOUT_MILLIS = 10000;
 
 let chosen = "guarded";
+let isDown = false;
 
 async function get(path) {
-  const answer = await fetch(path, { headers: { Accept: "application/json" } });
+  const answer = await fetch(path, { headers: { Accept: "application/json" }, signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
   if (!answer.ok) {
     throw new Error("HTTP status " + answer.status);
   }
@@ -83,21 +85,36 @@ async function show() {
   showEntries(ledgers[BOOKS.indexOf(chosen)]);
 }
 
+/** Changes nothing if the text is the same, so that a screen reader does not say it again. */
+function report(text, kind) {
+  const outcome = document.getElementById("outcome");
+  outcome.className = kind;
+  if (outcome.textContent !== text) {
+    outcome.textContent = text;
+  }
+}
+
 async function refresh() {
   try {
     await show();
-  } catch (problem) {
-    document.getElementById("note").textContent = "Cannot load the ledger: " + problem.message;
+    report(isDown ? "The server is back." : "", "good");
+    isDown = false;
+  } catch {
+    report("The server or its database cannot be reached, so the figures may be old. This page keeps trying.", "bad");
+    isDown = true;
   }
 }
 
 for (const button of document.querySelectorAll("button[data-book]")) {
   button.addEventListener("click", () => {
     chosen = button.dataset.book;
+    // The other book's rows must not stay under this button if the server is down.
+    document.getElementById("entries").replaceChildren();
+    document.getElementById("note").textContent = "";
     document
       .querySelectorAll("button[data-book]")
       .forEach((other) => other.setAttribute("aria-pressed", String(other === button)));
-    refresh();
+    refresh().then(() => document.getElementById("outcome").scrollIntoView({ block: "nearest" }));
   });
 }
 

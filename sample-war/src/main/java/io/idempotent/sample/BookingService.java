@@ -48,19 +48,23 @@ public class BookingService {
     }
 
     public Receipt order(Book book, Sale sale) {
-        return enter(book, "orders", sale);
+        return enter(book, "orders", sale, sale.number());
     }
 
     /** Empty if the amount is above the limit of a transfer. */
     public Optional<Receipt> transfer(Book book, Sale sale) {
         return sale.amount().compareTo(TRANSFER_LIMIT) > 0
                 ? Optional.empty()
-                : Optional.of(enter(book, "transfers", sale));
+                : Optional.of(enter(book, "transfers", sale, sale.number()));
     }
 
-    /** Charges a card. The ledger stands for the bank's books here: the entry stays if the response is lost. */
-    public Receipt charge(Book book, Sale sale) {
-        Receipt receipt = enter(book, "charges", sale);
+    /**
+     * Charges a card. The ledger stands for the bank's books here: the entry stays if the response is lost.
+     *
+     * @param reference the document number under which the bank lists the charge
+     */
+    public Receipt charge(Book book, Sale sale, String reference) {
+        Receipt receipt = enter(book, "charges", sale, reference);
         try {
             bank.confirm(book, receipt);
         } catch (BankException lost) {
@@ -69,9 +73,9 @@ public class BookingService {
         return receipt;
     }
 
-    private Receipt enter(Book book, String kind, Sale sale) {
+    private Receipt enter(Book book, String kind, Sale sale, String documentNo) {
         Receipt receipt = new Receipt(
-                UUID.randomUUID().toString(), sale.number(), kind, sale.number(), sale.number(), sale.amount(), "CNY");
+                UUID.randomUUID().toString(), documentNo, kind, sale.number(), sale.number(), sale.amount(), "CNY");
         ledger.add(book, receipt, OffsetDateTime.now(ZoneOffset.UTC));
         return receipt;
     }

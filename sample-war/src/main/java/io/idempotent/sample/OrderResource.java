@@ -25,7 +25,10 @@ import io.idempotent.sample.ledger.Ledger;
 import io.idempotent.sample.ledger.LedgerEntry;
 import io.idempotent.sample.ledger.Receipt;
 
-/** Takes orders from a form. The page gets a one-time token when it is shown, so a double click submits once. */
+/**
+ * Takes orders. A client first gets a one-time token from {@code idempotent/token} and sends it with the order, so an
+ * order that is sent twice is booked once.
+ */
 @Path("orders")
 @RequestScoped
 public class OrderResource {

@@ -68,6 +68,6 @@ public class UnguardedResource {
     @POST
     @Path("charges")
     public Receipt charge(Sale charge) {
-        return bookings.charge(Book.UNGUARDED, charge);
+        return bookings.charge(Book.UNGUARDED, charge, charge.number());
     }
 }

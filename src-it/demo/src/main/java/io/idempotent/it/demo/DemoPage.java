@@ -33,6 +33,8 @@ import io.idempotent.testing.Loopback;
  * server of the desk and outlives Redis. Thread-safe.
  */
 final class DemoPage implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(DemoPage.class.getName());
+
     private static final Map<String, String> FILES = Map.of(
             "/", "text/html;charset=UTF-8", "/page.css", "text/css", "/page.js", "text/javascript;charset=UTF-8");
 
@@ -42,7 +44,7 @@ final class DemoPage implements AutoCloseable {
 
     private final Plan plan;
     private final HttpServer server;
-    private final ExecutorService threads = Executors.newFixedThreadPool(4);
+    private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<SampleClient.Method, Progress> progress = new ConcurrentHashMap<>();
     private volatile Optional<Visitor> visitor = Optional.empty();
 
@@ -91,11 +93,21 @@ final class DemoPage implements AutoCloseable {
                 send(exchange, FILES.get(path), file(path.equals("/") ? "/page.html" : path));
             } else if (path.equals("/state")) {
                 send(exchange, "application/json", state().toString().getBytes(StandardCharsets.UTF_8));
-            } else if (isAsked(exchange) && visitor.isPresent() && visitor.get().does(path.substring(1))) {
-                exchange.sendResponseHeaders(204, -1);
+            } else if (isAsked(exchange) && visitor.isPresent()) {
+                exchange.sendResponseHeaders(act(visitor.get(), path.substring(1)), -1);
             } else {
                 exchange.sendResponseHeaders(404, -1);
             }
+        }
+    }
+
+    /** Runs a visitor's action, and returns the status of the response. */
+    private static int act(Visitor visitor, String name) {
+        try {
+            return visitor.does(name) ? 204 : 409;
+        } catch (RuntimeException failed) {
+            LOG.log(System.Logger.Level.ERROR, "An action of the demo's page has failed", failed);
+            return 500;
         }
     }
 

@@ -15,10 +15,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
@@ -33,17 +32,22 @@ import io.idempotent.testing.Eventually;
 final class Visitor {
     private static final Duration BOOKING_LIMIT = Duration.ofSeconds(55);
     private static final Duration LONGER_THAN_THE_SERVER_LIVES = Duration.ofSeconds(60);
-    private static final Pattern TITLE = Pattern.compile("\"title\":\"([^\"]*)\"");
+
+    /** Numbers the deeds. All visitors share it, because they may share the books. */
+    private static final AtomicInteger COUNT = new AtomicInteger();
 
     private final Installation installation;
     private final SampleClient desk;
     private final ReentrantLock one = new ReentrantLock();
-    private final AtomicBoolean isDoing = new AtomicBoolean();
+
+    /** The name of the running action; empty if there is none. */
+    private final AtomicReference<String> doing = new AtomicReference<>("");
+
     private final Map<String, Deed> deeds = new ConcurrentHashMap<>();
     private final Map<Method, List<JsonObject>> books = new ConcurrentHashMap<>();
     private volatile boolean isInvited;
-    private volatile boolean redisIsOn = true;
-    private int count;
+    private volatile Health server = Health.UP;
+    private volatile boolean isRedisRestarted;
 
     Visitor(Installation installation) {
         this.installation = installation;
@@ -55,10 +59,16 @@ final class Visitor {
         isInvited = true;
     }
 
-    /** The rows of a method's books; as they were, while the server does not respond. */
-    List<JsonObject> entries(Method method) {
+    /**
+     * The rows of a method's books; as they were, while the server does not respond. It is synchronized, so that an older
+     * reading cannot replace a newer one.
+     */
+    synchronized List<JsonObject> entries(Method method) {
         try {
-            books.put(method, desk.ledger(method));
+            // A server that is starting holds a request until it is ready, and the page would show no outage meanwhile.
+            if (server != Health.DOWN) {
+                books.put(method, desk.ledger(method));
+            }
         } catch (UncheckedIOException | IllegalStateException down) {
             // It is being started again.
         }
@@ -67,7 +77,7 @@ final class Visitor {
 
     /** Does one thing; false if there is no such thing to do now. */
     boolean does(String name) {
-        if (!isDoing.compareAndSet(false, true)) {
+        if (name.isEmpty() || !doing.compareAndSet("", name)) {
             return false;
         }
         one.lock(); // a look at the state may hold it
@@ -78,13 +88,12 @@ final class Visitor {
             }
             return isInvited && doesToBoth(name);
         } finally {
-            isDoing.set(false);
+            doing.set("");
             one.unlock();
         }
     }
 
     private boolean doesToBoth(String name) {
-        count++;
         switch (name) {
             case "click" -> clickTwice(begun(name, "orders"));
             case "deliver" -> deliverFiveTimes(begun(name, "wechat"));
@@ -98,18 +107,18 @@ final class Visitor {
     }
 
     private Deed begun(String name, String channel) {
-        Deed deed = new Deed(channel, name + "-" + count, new ConcurrentHashMap<>());
+        Deed deed = new Deed(channel, name + "-" + COUNT.incrementAndGet(), new ConcurrentHashMap<>());
         deeds.put(name, deed);
         return deed;
     }
 
     private void switchRedis() {
-        if (redisIsOn) {
+        if (installation.redis().isAlive()) {
             installation.redis().kill();
         } else {
+            isRedisRestarted = true;
             installation.restartRedis();
         }
-        redisIsOn = !redisIsOn;
     }
 
     private void clickTwice(Deed order) {
@@ -121,7 +130,7 @@ final class Visitor {
 
     private void deliverFiveTimes(Deed payment) {
         for (Method method : Method.values()) {
-            atOnce(5, () -> desk.deliver(method, payment.channel, Plan.body(payment.number, count, 1)));
+            atOnce(5, () -> desk.deliver(method, payment.channel, Plan.body(payment.number, COUNT.get(), 1)));
         }
     }
 
@@ -136,6 +145,7 @@ final class Visitor {
 
     /** When the bank has charged the card, and before the shop is told. */
     private void killTheServer(Deed charge) {
+        server = Health.UP;
         desk.makeTrouble(0, 100, LONGER_THAN_THE_SERVER_LIVES);
         ExecutorService shops = Executors.newCachedThreadPool();
         try {
@@ -145,7 +155,9 @@ final class Visitor {
             Eventually.becomesTrue(
                     BOOKING_LIMIT,
                     () -> charge.rows(entries(Method.GUARDED)) + charge.rows(entries(Method.UNGUARDED)) == 2);
+            server = Health.DOWN;
             installation.restartServer();
+            server = Health.BACK;
         } finally {
             shops.shutdown();
         }
@@ -175,43 +187,52 @@ final class Visitor {
     private void charge(Deed charge, Method method) {
         try {
             HttpResponse<String> answer = desk.trade(method, charge.channel, charge.number, charge.body());
-            Matcher title = TITLE.matcher(answer.body());
-            charge.answers.put(method, answer.statusCode() + (title.find() ? " " + title.group(1) : ""));
+            charge.answers.put(method, Answer.of(answer));
         } catch (IOException noAnswer) {
-            charge.answers.put(method, "nothing");
+            charge.answers.put(method, Answer.NONE);
         }
     }
 
     /** Until the shop knows that its customer has paid, as shops do. */
     private void askAgain(Deed charge) {
         for (Method method : Method.values()) {
-            if (!charge.answers.getOrDefault(method, "").startsWith("2")) {
+            if (!charge.answers.getOrDefault(method, Answer.NONE).isFinal()) {
                 charge(charge, method);
             }
         }
     }
 
     void describe(JsonObjectBuilder state) {
-        boolean isIdle = !isDoing.get() && one.tryLock();
-        if (isIdle) {
+        String action = doing.get();
+        // If another tab's poll holds the lock, that poll lets the shop ask again.
+        if (action.isEmpty() && one.tryLock()) {
             try {
                 deeds.values().stream().filter(Deed::isCharge).forEach(this::askAgain);
-                if (!deeds.isEmpty()) {
-                    // The last reading may be from the middle of a deed.
-                    List.of(Method.values()).forEach(this::entries);
-                }
             } finally {
                 one.unlock();
             }
         }
+        if (!deeds.isEmpty()) {
+            // The last reading may be from the middle of a deed.
+            List.of(Method.values()).forEach(this::entries);
+        }
         JsonObjectBuilder done = Json.createObjectBuilder();
         deeds.forEach((name, deed) -> done.add(name, deed.json(books)));
-        state.add("isIdle", isIdle)
+        state.add("doing", action)
                 .add("isInvited", isInvited)
-                .add("redisIsOn", redisIsOn)
+                .add("server", server.name())
+                .add("redis", redis().name())
                 .add("console", console().toString())
                 .add("ledger", installation.server().address().toString())
                 .add("deeds", done);
+    }
+
+    /** Looks at the process, because the demo's own switch can kill Redis, too. */
+    private Health redis() {
+        if (!installation.redis().isAlive()) {
+            return Health.DOWN;
+        }
+        return isRedisRestarted ? Health.BACK : Health.UP;
     }
 
     /** With the name and password of an operator, so that no browser asks for them. */
@@ -226,7 +247,7 @@ final class Visitor {
      * @param number its own number there
      * @param answers what the shop was told last, where it asks for long
      */
-    private record Deed(String channel, String number, Map<Method, String> answers) {
+    private record Deed(String channel, String number, Map<Method, Answer> answers) {
         boolean isCharge() {
             return channel.equals("charges");
         }
@@ -240,15 +261,32 @@ final class Visitor {
         }
 
         long rows(List<JsonObject> entries) {
+            return own(entries).size();
+        }
+
+        private List<JsonObject> own(List<JsonObject> entries) {
             return entries.stream()
                     .filter(entry -> entry.getString("notifyId").equals(number))
-                    .count();
+                    .toList();
         }
 
         JsonObjectBuilder json(Map<Method, List<JsonObject>> books) {
             JsonObjectBuilder json = Json.createObjectBuilder();
             new EnumMap<>(books).forEach((method, entries) -> json.add(method.book(), rows(entries)));
-            return json.add("answer", answers.getOrDefault(Method.GUARDED, ""));
+            Answer answer = answers.get(Method.GUARDED);
+            if (answer == null) {
+                return json;
+            }
+            List<JsonObject> charged = own(books.getOrDefault(Method.GUARDED, List.of()));
+            return json.add("answer", answer.text())
+                    .add("fate", answer.fate(charged.size()).name())
+                    .add("childKey", charged.isEmpty() ? "" : charged.get(0).getString("documentNo"));
         }
+    }
+
+    private enum Health {
+        UP,
+        DOWN,
+        BACK
     }
 }

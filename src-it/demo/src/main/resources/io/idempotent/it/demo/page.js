@@ -4,7 +4,30 @@ const REFRESH_MILLIS = 600;
 
 const money = new Intl.NumberFormat([], { style: "currency", currency: "CNY" });
 
-let busy = false;
+const OUTAGES = {
+  crash: {
+    DOWN: "The server is down, and is being started again.",
+    BACK: "The server is back.",
+  },
+  redis: {
+    DOWN: "Redis is down. Calls use only the database.",
+    BACK: "Redis is back, without its data.",
+  },
+};
+const FATES = {
+  IN_DOUBT: "The library cannot know whether the bank has charged the card, so the call does not run again.",
+  STANDS:
+    "The payment stands: you confirmed it, so it is not charged again. You entered no receipt, so the client is told " +
+    "that the call is done, and that there is no receipt to replay.",
+  REPLAYED: "The payment stands: you confirmed it, and the client got the receipt that you entered.",
+  RELEASED:
+    "Your release caused the second charge: the bank had already charged the card, but you chose “It did not happen”, " +
+    "so the client's retry ran the method again.",
+};
+
+let shown = null; // the last state, or null while the demo does not respond
+let pressed = ""; // the action that this tab has sent, until it ends
+let failure = null; // why this tab's last action was not done
 
 const find = (selector) => document.querySelector(selector);
 
@@ -12,6 +35,12 @@ function write(node, text) {
   if (node.textContent !== String(text)) {
     node.textContent = text;
   }
+}
+
+/** Shows an outcome in the paragraph beside its action. The kind is "good", "bad", or empty for neutral news. */
+function report(place, text, kind = "") {
+  write(place, text);
+  place.dataset.kind = kind;
 }
 
 function showPayments(container, rows) {
@@ -65,60 +94,128 @@ function showDeed(row, deed, state) {
     write(cell.firstChild, count === 0 ? "" : row.dataset.verb + (count === 1 ? " once" : " " + count + " times"));
   });
   const told = row.cells[2].lastChild;
-  const answer = deed?.answer ?? "";
-  if (told.dataset.answer !== answer) {
-    told.dataset.answer = answer;
-    told.replaceChildren(...(answer === "" ? [] : [" The client received " + answer + ". ", ...way(answer, state.console)]));
+  const story = JSON.stringify([deed?.answer, deed?.fate, deed?.childKey]);
+  if (told.dataset.story !== story) {
+    told.dataset.story = story;
+    const hadFocus = told.contains(document.activeElement);
+    told.replaceChildren(...(deed?.answer ? explain(deed, state.console) : []));
+    if (hadFocus) {
+      row.querySelector("button").focus();
+    }
   }
 }
 
-function way(answer, console) {
-  if (!/doubt/i.test(answer)) {
-    return [];
+/** Says what the operator's decision did. It then omits the client's status, because a 409 would read like a failure. */
+function explain(deed, console) {
+  const received = " The client received " + deed.answer + ". ";
+  if (deed.fate !== "IN_DOUBT") {
+    return [FATES[deed.fate] ?? received];
   }
   const link = document.createElement("a");
   link.href = console;
   link.target = "_blank";
   link.rel = "noopener";
   link.textContent = "Settle it in the console";
-  return [link];
+  return [FATES.IN_DOUBT, received, link, ", where its child key begins with " + deed.childKey.slice(0, 8) + "."];
+}
+
+/** Returns the text and the kind of the outcome beside a button. */
+function outcome(name, state) {
+  const health = name === "redis" ? state?.redis : state?.server;
+  const isRunning = pressed === name || state?.doing === name;
+  if (failure?.name === name) {
+    return [failure.text, "bad"];
+  }
+  if (name in OUTAGES && health === "DOWN") {
+    return [OUTAGES[name].DOWN, "bad"];
+  }
+  if (name in OUTAGES && health === "BACK") {
+    return [OUTAGES[name].BACK, "good"];
+  }
+  return [isRunning ? "Running…" : ""];
+}
+
+/** Returns why a button does nothing now, or nothing if it works. */
+function obstacle(name, state) {
+  if (!state) {
+    return "The demo is starting, or has stopped.";
+  }
+  if (pressed || state.doing) {
+    return "A scenario is still running, maybe in another tab. Press again when it has ended.";
+  }
+  return state.isInvited || name === "redis" ? "" : "Press again when the run in the terminal has finished.";
+}
+
+/** The buttons are never disabled, because a disabled button loses the focus. */
+function showButtons() {
+  document.querySelectorAll("button").forEach((button) => {
+    const isBlocked = Boolean(obstacle(button.value, shown));
+    if (failure?.name === button.value && failure.isObstacle && !isBlocked) {
+      failure = null;
+    }
+    button.ariaDisabled = String(isBlocked);
+    report(find("#" + button.value + " .outcome"), ...outcome(button.value, shown));
+  });
 }
 
 function show(state) {
-  if (!state.guarded) {
-    return;
-  }
   BOOKS.forEach((name) => showBook(name, state));
-  write(find("#phase"), phase(state));
+  const down = [state.server === "DOWN" && OUTAGES.crash.DOWN, state.redis === "DOWN" && OUTAGES.redis.DOWN].filter(Boolean);
+  report(find("#phase"), [...down, phase(state)].join(" ").trim(), down.length > 0 ? "bad" : "");
   find("#ledger").href = state.ledger;
   find("#ledger").hidden = false;
   find("#wait").hidden = state.isInvited;
   document.querySelectorAll("#try tbody tr").forEach((row) => showDeed(row, state.deeds[row.id], state));
-  document.querySelectorAll("button").forEach((button) => {
-    button.disabled = busy || !state.isIdle || !(state.isInvited || button.value === "redis");
-  });
-  write(find("button[value=redis]"), state.redisIsOn ? "Kill Redis" : "Restart Redis without its data");
+  write(find("button[value=redis]"), state.redis === "DOWN" ? "Restart Redis without its data" : "Kill Redis");
+}
+
+async function readState() {
+  try {
+    const state = await (await fetch("state")).json();
+    shown = state.guarded ? state : null;
+    if (shown) {
+      show(shown);
+    }
+  } catch {
+    shown = null;
+    report(find("#phase"), "The demo has stopped.", "bad");
+  }
+  showButtons();
 }
 
 async function refresh() {
-  try {
-    show(await (await fetch("state")).json());
-  } catch {
-    write(find("#phase"), "The demo has stopped.");
-  }
+  await readState();
   setTimeout(refresh, document.hidden ? 5 * REFRESH_MILLIS : REFRESH_MILLIS);
 }
 
-document.querySelectorAll("button").forEach((button) =>
-  button.addEventListener("click", async () => {
-    busy = true;
-    document.querySelectorAll("button").forEach((other) => (other.disabled = true));
-    try {
-      await fetch(button.value, { method: "POST", headers: { "X-Requested-By": "demo" } });
-    } finally {
-      busy = false;
-    }
-  }),
-);
+/** Updates the outcomes, and scrolls to that of a button unless the visitor has moved on. */
+function reveal(name) {
+  showButtons();
+  if (document.activeElement.value === name) {
+    find("#" + name).scrollIntoView({ block: "nearest" });
+  }
+}
+
+async function press(name) {
+  const text = obstacle(name, shown);
+  if (text) {
+    failure = pressed === name ? null : { name, text, isObstacle: true };
+    return reveal(name);
+  }
+  failure = null;
+  pressed = name;
+  reveal(name);
+  const response = await fetch(name, { method: "POST", headers: { "X-Requested-By": "demo" } }).catch(() => null);
+  if (response?.status === 409) {
+    failure = { name, text: "This did not run, because another tab was running a scenario. Press again." };
+  } else if (!response?.ok) {
+    failure = { name, text: "This has failed. The terminal has the cause." };
+  }
+  await readState();
+  pressed = "";
+  reveal(name);
+}
+
+document.querySelectorAll("button").forEach((button) => button.addEventListener("click", () => press(button.value)));
 
 refresh();

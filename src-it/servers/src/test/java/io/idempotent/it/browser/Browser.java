@@ -63,6 +63,8 @@ public final class Browser implements ScriptedPage {
         this.closing = closing;
         this.page = new Conversation(address);
         List.of("Page", "Runtime", "Log", "Network").forEach(domain -> send(domain + ".enable", Map.of()));
+        // Each tab behaves as if it had a window of its own, so none stops polling.
+        send("Emulation.setFocusEmulationEnabled", Map.of("enabled", true));
     }
 
     /** Opens another tab, which shares the cookies and the cache. Closing it leaves the browser running. */
@@ -201,6 +203,39 @@ public final class Browser implements ScriptedPage {
         }
     }
 
+    /** Returns the rendered text of an element. */
+    public String read(String selector) {
+        return text(find(selector) + ".innerText");
+    }
+
+    /** Waits until an element has a text, and its first line is in the window with nothing in front of it. */
+    public void awaitVisible(String selector, String text) {
+        await("""
+                ((node) => {
+                  const box = node.getBoundingClientRect();
+                  return node.innerText.includes(%s) && node.contains(document.elementFromPoint(box.left + 10, box.top + 10));
+                })(%s)""".formatted(Json.createValue(text), find(selector)));
+    }
+
+    /** Moves the focus to an element, which must be able to take it. */
+    public void focus(String selector) {
+        value(find(selector) + ".focus()");
+        assertThat(isTrue("document.activeElement === " + find(selector)))
+                .as("focus on " + selector)
+                .isTrue();
+    }
+
+    /** Replaces the text of a field by typing. */
+    public void fill(String selector, String text) {
+        focus(selector);
+        value("document.activeElement.select()");
+        type(text);
+    }
+
+    private static String find(String selector) {
+        return "document.querySelector(" + Json.createValue(selector) + ")";
+    }
+
     /** Presses a key where the focus is, as a person does. */
     public void press(Key key) {
         for (String type : List.of("keyDown", "keyUp")) {
@@ -241,6 +276,8 @@ public final class Browser implements ScriptedPage {
 
     /** Takes a picture of what is seen. */
     public void picture(Path file) {
+        // A tab in the background paints only rarely.
+        send("Page.bringToFront", Map.of());
         String picture = send("Page.captureScreenshot", Map.of("format", "png")).getString("data");
         try {
             Files.createDirectories(file.getParent());

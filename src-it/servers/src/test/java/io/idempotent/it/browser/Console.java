@@ -36,10 +36,29 @@ public final class Console {
         browser.press(ENTER);
 
         browser.await("!document.querySelector('dialog').open && " + NONE_IN_DOUBT);
-        assertThat(browser.text("document.querySelector('#news').textContent"))
-                .isEqualTo(operation + ": the next delivery runs.");
-        assertThat(browser.text(FOCUSED + ".id")).isEqualTo("doubts-heading");
+        browser.awaitVisible("#doubts-outcome", "released. The next delivery runs.");
+        assertThat(browser.read("#doubts-outcome")).startsWith(operation);
+        assertThat(browser.text(FOCUSED + ".id")).isEqualTo("doubts-outcome");
         browser.assertClean(address);
+    }
+
+    /** Applies an action to each call in doubt of the sample, through the API that the open console uses. */
+    public static void settleAll(Browser console, String action) {
+        console.value("""
+                (async () => {
+                  const records = location.origin + "/api/idempotent/records";
+                  const headers = { "Content-Type": "application/json", "X-Requested-By": "test" };
+                  const body = JSON.stringify({ why: "settled by a test", result: {} });
+                  for (;;) {
+                    const left = (await (await fetch(records)).json()).records;
+                    if (left.length === 0) {
+                      return;
+                    }
+                    for (const record of left) {
+                      await fetch(records + "/" + record.id + "/%s", { method: "POST", headers, body });
+                    }
+                  }
+                })()""".formatted(action));
     }
 
     private static void pressUntil(Browser browser, Browser.Key key, String condition) {

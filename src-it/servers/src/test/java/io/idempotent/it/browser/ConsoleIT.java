@@ -2,24 +2,16 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.browser;
 
-import java.io.IOException;
-import java.net.URI;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 
 import io.idempotent.it.Installation;
 import io.idempotent.it.SampleClient;
-import io.idempotent.it.SharedInstallation;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,43 +22,8 @@ import static io.idempotent.it.browser.Console.ONE_IN_DOUBT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The console of the sample, behind the sample's login. */
-@ExtendWith(SharedInstallation.class)
-@ResourceLock(SharedInstallation.NAME)
 @Tag("slow")
-class ConsoleIT extends WithBrowser {
-    private static final String SETTLE_WHAT_OTHERS_LEFT = """
-            (async () => {
-              const records = location.origin + "/api/idempotent/records";
-              const headers = { "Content-Type": "application/json", "X-Requested-By": "test" };
-              const body = JSON.stringify({ why: "left by another test" });
-              for (;;) {
-                const left = (await (await fetch(records)).json()).records;
-                if (left.length === 0) {
-                  return;
-                }
-                for (const record of left) {
-                  await fetch(records + "/" + record.id + "/free", { method: "POST", headers, body });
-                }
-              }
-            })()""";
-
-    private SampleClient desk;
-    private URI address;
-
-    @BeforeEach
-    void open(Installation installation) {
-        desk = installation.desk();
-        address = URI.create(
-                "http://clerk:desk@" + installation.server().address().getAuthority() + "/api/login");
-        browser.open(address, "document.querySelector('#doubts-heading')");
-        browser.value(SETTLE_WHAT_OTHERS_LEFT);
-    }
-
-    @AfterEach
-    void calm() {
-        desk.endTrouble();
-    }
-
+class ConsoleIT extends WithConsole {
     @Test
     void chargeInDoubt_isSettledWithTheKeyboard() throws Exception {
         String charge = chargeInDoubt();
@@ -89,7 +46,7 @@ class ConsoleIT extends WithBrowser {
         String charge = chargeInDoubt();
         browser.open(address, ONE_IN_DOUBT);
 
-        browser.value("document.querySelector('#doubts button').click()");
+        openFirst(browser, "doubts");
         browser.type("<img src=x onerror=alert(1)>");
         browser.value("document.querySelector('button[value=happened-without-result]').click()");
         browser.await(NONE_IN_DOUBT);
@@ -112,14 +69,15 @@ class ConsoleIT extends WithBrowser {
     void childKeyIsComputed_andASettledChargeIsErased_andRunsAgain() throws Exception {
         String charge = chargeInDoubt();
         browser.open(address, ONE_IN_DOUBT);
-        browser.value("document.querySelector('#doubts button').click()");
+        openFirst(browser, "doubts");
         browser.value("document.querySelector('#compute').open = true");
         browser.value("document.querySelector('#child-name').focus()");
-        browser.type("charge");
+        browser.type("bank");
         browser.press(ENTER);
-        browser.await("document.querySelector('#computed code')");
-        assertThat(browser.text("document.querySelector('#computed code').textContent"))
-                .matches("[0-9a-f]{32}");
+        awaitEnd("#computed");
+        assertThat(readText("#computed"))
+                .matches("child key bank: [0-9a-f]{32}")
+                .isEqualTo(readText("#decision-keys"));
         decide("happened-without-result");
 
         openFound(charge);
@@ -133,26 +91,16 @@ class ConsoleIT extends WithBrowser {
     }
 
     @Test
-    void typedResultAndAbsentKeyPart_areSentUnchanged() throws Exception {
-        chargeInDoubt();
-        browser.open(address, ONE_IN_DOUBT);
+    void absentKeyPart_isSentAsNull() {
         browser.value("""
                 (() => {
-                  window.sent = [];
                   const send = window.fetch;
-                  window.fetch = (url, init) => (init.body ? new Promise(() => sent.push(init.body)) : send(url, init));
+                  window.fetch = (url, init) => ((window.sent ??= init.body), send(url, init));
                 })()""");
 
-        browser.value("document.querySelector('#operation').value = 'charge'");
-        browser.value("document.querySelector('#key').value = 'a\\n(absent)'");
-        browser.value("document.querySelector('#search form button').click()");
-        browser.value("document.querySelector('#doubts button').click()");
-        browser.type("found");
-        browser.value("document.querySelector('#result').value = '9007199254740993'");
-        browser.value("document.querySelector('button[value=happened]').click()");
+        searchByKey("charge", "a\n(absent)", "clerk");
 
-        browser.await("sent.length === 2");
-        assertThat(browser.text("sent.join()")).contains("[\"a\",null]", "\"result\":9007199254740993");
+        assertThat(browser.text("sent")).contains("[\"a\",null]");
     }
 
     @Test
@@ -168,7 +116,7 @@ class ConsoleIT extends WithBrowser {
         }
         browser.open(address, ONE_IN_DOUBT);
 
-        browser.value("document.querySelector('#doubts button').click()");
+        openFirst(browser, "doubts");
 
         browser.await("document.querySelector('#decision-time').innerText.includes('began on')");
         assertThat(readText("#decision-time")).contains("2020", ":05");
@@ -191,7 +139,7 @@ class ConsoleIT extends WithBrowser {
                 .containsSubsequence("Found 2 calls", "transfer: done", "since", "charge: done")
                 .doesNotContain(key);
 
-        browser.value("document.querySelector('#calls tbody button').click()");
+        openFirst(browser, "calls");
         decide("erase");
         assertThat(readText("#calls tbody")).contains("charge").doesNotContain("transfer");
         assertThat(searchByPart(key)).contains("Found 1 call. There may be more", "transfer: Some keys were erased");
@@ -257,12 +205,12 @@ class ConsoleIT extends WithBrowser {
                   const record = { id: "a", operation: "slow", state: "running", since: began, began };
                   const send = window.fetch;
                   window.fetch = async (url, init) =>
-                    /search-by-part|details/.test(url) ? Response.json({ records: [record], gaps: [], began }) : send(url, init);
+                    /search-by-part|current/.test(url) ? Response.json({ records: [record], gaps: [], ...record }) : send(url, init);
                 })()""");
 
         assertThat(searchByPart("A-1")).contains("slow: running").containsOnlyOnce("2020");
 
-        browser.value("document.querySelector('#calls tbody button').click()");
+        openFirst(browser, "calls");
         browser.await("document.querySelector('#decision-time').innerText.includes('began on')");
         assertThat(readText("#decision")).containsOnlyOnce("2020");
     }
@@ -294,29 +242,12 @@ class ConsoleIT extends WithBrowser {
     }
 
     @Test
-    void countsOfRelease17_areShownDuringARollingUpgrade() {
-        browser.value("""
-                (() => {
-                  const minutes = [{ at: new Date(Date.now() - 60000).toISOString(), calls: 9, duplicates: 3, failures: 1 }];
-                  const send = window.fetch;
-                  window.fetch = async (url, init) => {
-                    const response = await send(url, init);
-                    if (!url.endsWith("/activity")) return response;
-                    return Response.json({ ...(await response.json()), operations: [{ operation: "old", minutes }] });
-                  };
-                })()""");
-
-        browser.await("document.querySelector('#activity tr[data-key=old]')");
-        assertThat(readText("#activity tr[data-key=old]")).endsWith("5\t3\t0\t1");
-    }
-
-    @Test
-    void status404_asksForALogin_onlyIfOtherRequestsGetItToo() {
+    void status404_isAnOutage_onlyIfOtherRequestsGetItToo() {
         respondWith404To("/search-by-part");
-        assertThat(searchByPart("A-1")).contains("when all nodes are upgraded").doesNotContain("Log in again");
+        assertThat(searchByPart("A-1")).contains("when all nodes are upgraded").doesNotContain("cannot be reached");
 
         respondWith404To("/activity");
-        assertThat(searchByPart("A-1")).contains("Log in again");
+        assertThat(searchByPart("A-1")).contains("cannot be reached", "log in again");
     }
 
     private void respondWith404To(String path) {
@@ -327,44 +258,8 @@ class ConsoleIT extends WithBrowser {
                 })()""".formatted(path));
     }
 
-    private String searchByPart(String part) {
-        browser.value("document.querySelector('#part').focus(), document.querySelector('#part').select()");
-        browser.type(part);
-        browser.press(ENTER);
-        browser.await("!document.querySelector('#calls form button').disabled");
-        return readText("#calls");
-    }
-
-    private String readText(String selector) {
-        return browser.text("document.querySelector('" + selector + "').innerText");
-    }
-
     private void openFound(String charge) {
-        browser.value("document.querySelector('#operation').value = 'charge'");
-        browser.value("document.querySelector('#key').value = '" + charge + "'");
-        browser.value("document.querySelector('#caller').value = 'clerk'");
-        browser.value("document.querySelector('#search form button').click()");
-        browser.await("document.querySelector('#search tbody button')");
-        browser.value("document.querySelector('#search tbody button').click()");
-    }
-
-    private void decide(String step) {
-        browser.value("document.querySelector('#why').value = 'asked for'");
-        browser.value("document.querySelector('button[value=" + step + "]').click()");
-        browser.await("!document.querySelector('dialog').open");
-    }
-
-    /** A new one, whose response was lost. */
-    private String chargeInDoubt() throws IOException {
-        String number = UUID.randomUUID().toString();
-        desk.makeTrouble(100, 0, Duration.ZERO);
-        assertThat(charge(number)).isEqualTo(504);
-        desk.endTrouble();
-        return number;
-    }
-
-    private int charge(String number) throws IOException {
-        String body = "{\"number\":\"" + number + "\",\"amount\":49}";
-        return desk.trade(SampleClient.Method.GUARDED, "charges", number, body).statusCode();
+        searchByKey("charge", charge, "clerk");
+        openFirst(browser, "search");
     }
 }

@@ -3,6 +3,7 @@
 package io.idempotent.it.browser;
 
 import java.nio.file.Path;
+import java.util.List;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -10,6 +11,8 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests that look at a page. They are skipped where there is no browser. */
 public abstract class WithBrowser {
@@ -36,6 +39,23 @@ public abstract class WithBrowser {
     void endBrowser() {
         if (browser != null) {
             browser.close();
+        }
+    }
+
+    /** Checks that nothing must be scrolled sideways, on a phone or a desktop, and leaves a picture of each for review. */
+    protected final void checkBothWidths(String name) {
+        checkBothWidths(browser, name);
+    }
+
+    protected static void checkBothWidths(Browser tab, String name) {
+        for (int width : List.of(320, 1200)) {
+            tab.look(width, 800, "light");
+            tab.value("document.activeElement.scrollIntoView({ block: 'center' })");
+            tab.picture(Path.of("target/states", name + "-" + width + ".png"));
+            assertThat(tab.isTrue("[...document.querySelectorAll('html, dialog')]"
+                            + ".every((box) => box.scrollWidth <= box.clientWidth)"))
+                    .as("%s fits %d pixels", name, width)
+                    .isTrue();
         }
     }
 

@@ -9,6 +9,8 @@ import jakarta.json.JsonString;
 
 import io.idempotent.it.Installation;
 import io.idempotent.it.SampleClient.Method;
+import io.idempotent.it.browser.Browser;
+import io.idempotent.it.browser.Console;
 import io.idempotent.it.browser.WithBrowser;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -16,7 +18,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+import static io.idempotent.it.browser.Browser.Key.ENTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The page of the demonstration, as a visitor uses it. */
@@ -45,6 +50,8 @@ class DemoPageIT extends WithBrowser {
     @AfterEach
     void close() {
         stage.close();
+        browser.open(consoleAddress(), "document.querySelector('#doubts-heading')");
+        Console.settleAll(browser, "free");
     }
 
     @Test
@@ -61,11 +68,16 @@ class DemoPageIT extends WithBrowser {
         assertThat(after("click")).containsExactly("ordered 2 times", "ordered once");
         assertThat(after("answer")).containsExactly("charged 2 times", "charged once");
         press("redis");
+        browser.awaitVisible("#redis .outcome", "Redis is down");
+        checkBothWidths("demo-redis-down");
         assertThat(after("deliver")).containsExactly("booked 5 times", "booked once");
         press("redis");
+        browser.awaitVisible("#redis .outcome", "Redis is back");
 
         browser.await("document.querySelector('#answer a')");
-        browser.look(1040, 1040, "light");
+        checkBothWidths("demo-in-doubt");
+        browser.look(1040, 1170, "light");
+        browser.value("document.activeElement.blur(), scrollTo(0, 0)");
         picture("demo");
         browser.assertClean(stage.address());
         URI ledger = URI.create(browser.text("document.querySelector('#ledger:not([hidden])').href"));
@@ -74,22 +86,106 @@ class DemoPageIT extends WithBrowser {
                 URI.create(browser.text("document.querySelector('#answer a').href")),
                 "document.querySelector('#doubts tbody tr') && document.querySelector('#activity tbody tr')");
         browser.await("document.querySelector('#age').textContent === 'live'");
-        browser.look(1040, 885, "light");
+        browser.await("document.querySelector('#stores').textContent.includes('redis is up')");
+        browser.look(1040, 1000, "light");
         picture("console");
 
         browser.open(ledger, "document.querySelector('#entries tr')");
         assertThat(browser.text("document.querySelector('#entries').textContent"))
-                .contains("deliver-3");
+                .contains("deliver-");
+        checkBothWidths("desk");
     }
 
-    /** It starts the server a second time. */
+    /** It starts the server a second time, while the console and the desk are open. */
     @Test
-    void chargeDuringWhichTheServerIsKilled_isInDoubt_andNotRetried() {
+    void chargeDuringWhichTheServerIsKilled_isInDoubt_andEachPageReportsTheOutage() {
         stage.invite();
+        try (Browser console = browser.newTab();
+                Browser desk = browser.newTab()) {
+            console.open(consoleAddress(), "document.querySelector('#age').textContent === 'live'");
+            console.value("""
+                    window.alarms = [];
+                    new MutationObserver(() => alarms.push(document.querySelector("#alarm").textContent))
+                      .observe(document.querySelector("#alarm"), { childList: true })""");
+            desk.open(installation.server().address(), "document.querySelector('.card')");
 
-        // The shop may ask more than once again until the new server responds.
-        assertThat(after("crash")).last().isEqualTo("charged once");
+            begin("crash");
+
+            browser.awaitVisible("#crash .outcome", "The server is down");
+            assertThat(browser.read("#phase")).contains("The server is down");
+            checkBothWidths("demo-server-down");
+            desk.focus("[data-book=unguarded]");
+            desk.press(ENTER);
+            desk.awaitVisible("#outcome", "cannot be reached");
+            assertThat(desk.read("#entries")).isEmpty();
+            checkBothWidths(desk, "desk-outage");
+
+            browser.awaitVisible("#crash .outcome", "The server is back");
+            desk.await("!document.querySelector('#outcome.bad')");
+            console.await("alarms.join().includes('The server is back')");
+            assertThat(console.text("alarms.join()"))
+                    .contains("cannot be reached")
+                    .doesNotContain("logged in");
+        }
         browser.await("document.querySelector('#crash a')");
+        assertThat(browser.read("#crash .good b")).isEqualTo("charged once");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "happened-without-result, charged once, The payment stands",
+        "happened, charged once, the client got the receipt that you entered",
+        "free, charged 2 times, Your release caused the second charge"
+    })
+    void operatorsDecision_isExplained(String action, String charged, String explanation) {
+        stage.invite();
+        press("answer");
+        browser.await("document.querySelector('#answer a')");
+        String childKey = browser.read("#answer td:last-child").replaceAll("(?s).*begins with (\\w+).*", "$1");
+
+        try (Browser console = browser.newTab()) {
+            console.open(consoleAddress(), "document.querySelector('#doubts tbody tr')");
+            assertThat(console.read("#doubts")).contains(childKey);
+            Console.settleAll(console, action);
+        }
+
+        browser.awaitVisible("#answer td:last-child", explanation);
+        assertThat(browser.read("#answer td:last-child b")).isEqualTo(charged);
+        checkBothWidths("demo-" + action);
+    }
+
+    @Test
+    void secondTab_neverBlocksTheButtons() {
+        stage.invite();
+        press("answer");
+        try (Browser other = browser.newTab()) {
+            other.open(stage.address(), "document.querySelector('#answer a')");
+
+            // While a charge is in doubt, each poll lets the shop ask again, so these polls overlap.
+            assertThat(other.text("""
+                            Promise.all(Array.from({ length: 20 }, async () => (await (await fetch("state")).json()).doing))
+                              .then((actions) => "doing:" + actions.join(""))""")).isEqualTo("doing:");
+
+            other.focus("button[value=click]");
+            other.press(ENTER);
+            browser.awaitVisible("#click .good", "ordered once");
+        }
+    }
+
+    @Test
+    void redisThatTheTerminalHasKilled_isShownAsDown() {
+        installation.redis().kill();
+
+        browser.awaitVisible("#phase", "Redis is down");
+        browser.focus("button[value=click]");
+        browser.press(ENTER);
+        browser.awaitVisible("#click .outcome", "when the run in the terminal has finished");
+        press("redis");
+        browser.awaitVisible("#redis .outcome", "Redis is back");
+    }
+
+    private static URI consoleAddress() {
+        return URI.create("http://clerk:desk@" + installation.server().address().getAuthority() + "/api/login");
     }
 
     /** What the page says of the two methods. */
@@ -101,10 +197,16 @@ class DemoPageIT extends WithBrowser {
                 .getValuesAs(JsonString::getString);
     }
 
+    /** Presses a button with the keyboard, and checks that it still has the focus when its action has ended. */
     private void press(String deed) {
-        String button = "document.querySelector('button[value=" + deed + "]')";
-        browser.await("!" + button + ".disabled");
-        browser.value(button + ".click()");
-        browser.await("!" + button + ".disabled");
+        begin(deed);
+        browser.await("document.activeElement.ariaDisabled === 'false'");
+        assertThat(browser.text("document.activeElement.value")).isEqualTo(deed);
+    }
+
+    private void begin(String deed) {
+        browser.focus("button[value=" + deed + "]");
+        browser.await("document.activeElement.ariaDisabled === 'false'");
+        browser.press(ENTER);
     }
 }
