@@ -2,7 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package org.corp;
 
-/** A flag in a company's shared library, where no analysis of a resource method finds it. */
+/** A flag in a company's shared library. */
 @SuppressWarnings({"ImmutableEnumChecker", "ThreadLocalUsage"})
 public enum Views {
     CURRENT;

@@ -20,7 +20,7 @@ import jakarta.ws.rs.ext.WriterInterceptorContext;
 import io.idempotent.it.scenarios.shapes.Employee;
 import org.corp.Views;
 
-/** Opaque providers that hide a salary if the resource method has asked for that. */
+/** Undeclared providers that hide a salary if the resource method has asked for that. */
 public final class Redactions {
     private Redactions() {}
 

@@ -217,9 +217,9 @@ class DeliveriesTest extends AbstractHttpTest {
     void replay_needsTheRole() throws Exception {
         send(delivery("clerks", 200).header(TestLogin.HEADER, "ann clerk"));
 
-        assertThat(problem(send(delivery("clerks", 200).header(TestLogin.HEADER, "bob"))))
+        assertThat(problem(send(delivery("clerks", 200).header(TestLogin.HEADER, "ann"))))
                 .isEqualTo("not-allowed");
-        assertThat(isReplay(send(delivery("clerks", 200).header(TestLogin.HEADER, "cid clerk"))))
+        assertThat(isReplay(send(delivery("clerks", 200).header(TestLogin.HEADER, "ann clerk"))))
                 .isTrue();
     }
 

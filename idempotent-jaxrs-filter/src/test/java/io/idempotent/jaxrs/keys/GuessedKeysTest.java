@@ -66,15 +66,14 @@ class GuessedKeysTest {
         "view, can be deserialized, plainRecord",
         "stream, can be deserialized, plainRecord",
         "map, can be deserialized, plainRecord",
-        "inspectedView, can be deserialized, inspectedRecord",
-        "stamp, can be deserialized, inspectedRecord"
+        "inspectedView, can be deserialized, inspectedRecord"
     })
     void rejection_namesARemedyThatWorks(String method, String remedy, String cured) {
         send(method, "2", node.login("ann"));
 
         assertThat(Wire.body(send(method, "2", node.login("bob")))).contains("answer-gone");
         assertThat(node.log().lines())
-                .filteredOn(line -> line.startsWith("IDEMPOTENT-482") && line.contains("#" + method + "("))
+                .filteredOn(line -> line.startsWith("IDEMPOTENT-482") && line.contains("#" + method + "'"))
                 .singleElement(InstanceOfAssertFactories.STRING)
                 .contains(remedy);
         assertReplayedToAnotherUser(cured);

@@ -32,7 +32,6 @@ import jakarta.ws.rs.ext.Provider;
 import io.idempotent.Idempotent;
 import io.idempotent.WhenInProgress;
 import io.idempotent.it.ordinary.OrdinaryFilters;
-import io.idempotent.it.ordinary.ResponseKind;
 import io.idempotent.it.ordinary.ResponseKind.Order;
 import io.idempotent.it.ordinary.ResponseKind.View;
 import io.idempotent.jaxrs.RepeatableProvider;
@@ -110,12 +109,6 @@ public class Notices {
     @WithInspector
     public Order inspectedRecord(@HeaderParam("Event") String id) {
         return order();
-    }
-
-    @POST
-    @Path("stamp")
-    public Response stamp(@HeaderParam("Event") String id) {
-        return Response.ok(new ResponseKind.Stamped()).build();
     }
 
     @POST

@@ -63,7 +63,7 @@ class EditBeforeCommitTest {
         }
     }
 
-    /** Has a getter whose query no analysis can find. */
+    /** Has a getter that runs a query. */
     @RepeatableProvider
     public static class SuppliedLabel {
         private final transient Supplier<String> query;

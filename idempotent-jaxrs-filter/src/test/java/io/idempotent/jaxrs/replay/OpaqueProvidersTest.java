@@ -90,17 +90,7 @@ class OpaqueProvidersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "declared")
-    void repeatableProviders_costNoReplay(String method) {
-        for (String keyType : KEY_TYPES) {
-            // A response that a running node has not sent is never rebuilt.
-            assertThat(afterUnsent(keyType + "/" + method)).contains("answer-gone");
-        }
-        assertThat(forAnotherUser(method)).isEqualTo(plain(method));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"entity", "response", "interceptorStream", "exception"})
+    @ValueSource(strings = {"entity", "response", "interceptorStream", "exception", "harmless", "wrapped", "declared"})
     void unsentResponse_andAnotherCaller_areGone(String method) {
         for (String keyType : KEY_TYPES) {
             assertThat(afterUnsent(keyType + "/" + method)).contains("answer-gone");
@@ -126,7 +116,9 @@ class OpaqueProvidersTest {
                 .filteredOn(message -> message.contains("is not declared repeatable"))
                 .allSatisfy(message -> assertThat(message).contains("@RepeatableProvider", "repeatable-providers"))
                 .map(message -> message.replaceFirst(".*\\.(\\w+) is not declared.*", "$1"))
-                .containsExactlyInAnyOrder("Blanking", "MaskingFilter", "MaskingInterceptor");
+                .contains("Blanking", "MaskingFilter", "MaskingInterceptor", "Cors", "Gzip")
+                .doesNotContain("Audit", "ListedAudit")
+                .doesNotHaveDuplicates();
     }
 
     @BeforeAll
@@ -152,7 +144,7 @@ class OpaqueProvidersTest {
                         .toArray(Class<?>[]::new));
         // A servlet container can start the application at its first request.
         plain("harmless");
-        atStartup = log.messages();
+        atStartup = log.said();
     }
 
     @AfterAll

@@ -438,22 +438,17 @@ public class XmlReplayTest {
 
             assertThat(counted.response()).contains("<writes>" + writtenOnce.writes + "</writes>");
             assertThat(retry(node, counted.path(), counted.key())).contains("answer-gone");
-            assertThat(node.log())
-                    .containsPattern("IDEMPOTENT-482.*has a JAXB callback")
-                    .doesNotContain("warning 480");
         }
     }
 
     @Test
-    void filterThatCouldControlASerializer_isNamedAsTheCause() throws Exception {
+    void undeclaredFilter_isNamedAsTheCause() throws Exception {
         try (RetryNode node = startOrders()) {
             Crashed first = crash(node, "json/traced");
 
             assertThat(retry(node, first.path(), first.key())).contains("answer-gone");
             assertThat(node.log())
-                    .containsPattern(
-                            "IDEMPOTENT-482.*filters are \\S*Tracing, and the serializers are \\S*LocalizedTicket")
-                    .doesNotContain("warning 480");
+                    .contains("Tracing is not declared repeatable");
         }
     }
 
@@ -465,8 +460,7 @@ public class XmlReplayTest {
             assertThat(first.response()).contains("salary=");
             assertThat(retry(node, first.path(), first.key())).contains("answer-gone");
             assertThat(node.log())
-                    .containsPattern("IDEMPOTENT-482.*your own MessageBodyWriter writes: \\S*HidingWriter")
-                    .doesNotContain("warning 480");
+                    .contains("HidingWriter is not declared repeatable");
         }
     }
 

@@ -80,7 +80,7 @@ class DoubtTest extends AbstractHttpTest {
                 .isOne();
     }
 
-    /** No response was sent, so the library cannot know what an opaque provider would have hidden of the result. */
+    /** No response was sent, so the library cannot know what an undeclared provider would have hidden of the result. */
     @Test
     void verdictBehindAnOpaqueProvider_isNotReplayed_andNothingRunsAgain() throws Exception {
         assertThat(sent("refused", "opaque").statusCode()).isEqualTo(503);

@@ -116,7 +116,7 @@ public final class OfferProviders {
     @RepeatableProvider
     public static class DeclaredEnvelope extends Envelope {}
 
-    /** Needs the entity's class, and is neither declared nor opaque. */
+    /** Needs the entity's class, and is not declared. */
     @WithRoles
     public static class RoleFilter implements ContainerResponseFilter {
         @Override

@@ -165,7 +165,8 @@ public final class HiddenFieldCases {
 
         /** Returns whether the commit is certain to store all that a duplicate needs. */
         boolean isCompleteAtCommit() {
-            return !hider.passesUndeclaredProvider() && reason == Reason.CALLER && hider != Hider.XML_CALLBACK;
+            boolean hasDraft = hider != Hider.XML_CALLBACK && hider != Hider.XML_ADAPTER_IN_ELEMENT;
+            return hasDraft && !hider.passesUndeclaredProvider() && reason == Reason.CALLER;
         }
 
         /** A key in a header belongs to its user. Without providers, its response is fixed for whoever has the key. */
@@ -354,13 +355,16 @@ public final class HiddenFieldCases {
         if (relation != Relation.FIRST_CALLER) {
             return allowedToAnother(one, asker, first);
         }
-        // A guest with the header key counts as the first caller. The providers run again, and may hide more.
+        return asker == Asker.OUTSIDER ? allowedToOutsiderWithTheKey(one, first) : Set.of(first);
+    }
+
+    /** A guest with the header key counts as the first caller. The providers run again, and may hide more. */
+    private Set<String> allowedToOutsiderWithTheKey(Case one, String first) {
         boolean mayHideMore = one.hider().isDeclared()
                 || one.hider() == Hider.FILTER_STREAM
                 || one.hider() == Hider.INTERCEPTOR_STREAM;
-        return asker == Asker.OUTSIDER && mayHideMore
-                ? Set.copyOf(List.of(first, requestOwnResponse(one, asker)))
-                : Set.of(first);
+        String withoutHeader = first.replaceFirst("\\[.*?]", "[]");
+        return Set.copyOf(List.of(first, mayHideMore ? requestOwnResponse(one, Asker.OUTSIDER) : withoutHeader));
     }
 
     private Set<String> allowedToAnother(Case one, Asker asker, String first) {
@@ -389,8 +393,9 @@ public final class HiddenFieldCases {
         if (usual.contains(NOT_ALLOWED) || one.isCompleteAtCommit()) {
             return usual;
         }
-        // An entity that has hidden its salary cannot always be deserialized, and its draft is then not stored.
-        return one.hider().passesUndeclaredProvider()
+        // An entity that has hidden its salary cannot always be deserialized, and its draft is then not stored. An
+        // exception can be stored together with its response, which leaves nothing to undo.
+        return one.hider().passesUndeclaredProvider() && one.hider() != Hider.MAPPER
                 ? Set.of(GONE)
                 : Stream.concat(usual.stream(), Stream.of(GONE)).collect(Collectors.toSet());
     }

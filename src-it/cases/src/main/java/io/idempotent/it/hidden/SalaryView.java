@@ -12,10 +12,10 @@ import jakarta.ws.rs.ext.ContextResolver;
 /** Knows whether the current request may see salaries. */
 @RequestScoped
 public class SalaryView {
-    /** The analysis takes an object of a JAX-RS type for a constant, so it wrongly judges its users repeatable. */
+    /** Gives the view through an object that looks like a constant. */
     static final ContextResolver<Boolean> IS_RESTRICTED = any -> current().isRestricted();
 
-    /** A filter reaches the entity through this object, which the analysis does not see either. */
+    /** A filter reaches the entity through this object. */
     static final ContextResolver<Boolean> FINISH = any -> current().finish();
 
     private final AtomicBoolean isRestricted = new AtomicBoolean();

@@ -47,7 +47,7 @@ public final class XmlPayslips {
         return SalaryView.current().isRestricted() ? "" : salary;
     }
 
-    /** Reads the view in a way that the analysis finds. */
+    /** Reads the view directly. */
     public static class Masking extends XmlAdapter<String, String> {
         @Override
         public String marshal(String salary) {
@@ -63,7 +63,7 @@ public final class XmlPayslips {
     /** Is declared repeatable, and so is used only to hide the salary from callers outside the office. */
     public static class OfficeMasking extends Masking {}
 
-    /** Reads the view in a way that the analysis misses. */
+    /** Reads the view through an interface. */
     public static class UnseenMasking extends XmlAdapter<String, String> {
         @Override
         public String marshal(String salary) {

@@ -163,7 +163,7 @@ public final class OrdinaryCases {
     /** A server can write its log after it has responded. */
     private boolean isAllowAdvised(Case one) {
         String filter = one.filter().name().replace("_", "");
-        String warning = "(?i).*IDEMPOTENT-482 \\S*#" + filter + one.returns() + "\\(.*set anonymous = ALLOW.*";
+        String warning = "(?i).*IDEMPOTENT-482 .*#" + filter + one.returns() + "\\b.*set anonymous = ALLOW.*";
         Predicate<String> hasWarning =
                 all -> all.lines().anyMatch(line -> line.contains("IDEMPOTENT-482") && line.matches(warning));
         return hasWarning.test(repeat(log, hasWarning, Duration.ofSeconds(5)));

@@ -199,7 +199,7 @@ final class Shoppers implements AutoCloseable {
                 .POST(BodyPublishers.ofString(order.body().write(members)));
     }
 
-    /** Pays behind an opaque provider, and does not retry. */
+    /** Pays behind an undeclared provider, and does not retry. */
     HttpResponse<String> sendAudited(String id, Node node) throws IOException, InterruptedException {
         return client.send(
                 HttpRequest.newBuilder(node.address().resolve("api/payments/audited"))

@@ -135,7 +135,7 @@ class OrdinaryRetriesIT {
         assertThat(firsts).flatMap(cases::breaches).isEmpty();
         assertThat(firsts)
                 .filteredOn(first -> first.of().sharesKey())
-                .flatMap(first -> cases.alterations(first, "bob"))
+                .flatMap(first -> cases.leaks(first, "bob"))
                 .isEmpty();
         assertThat(HiddenFieldCases.cases(STEP))
                 .flatMap(new HiddenFieldCases(client)::breaches)

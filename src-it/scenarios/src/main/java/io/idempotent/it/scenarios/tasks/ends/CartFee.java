@@ -21,7 +21,7 @@ public class CartFee {
         return cents * TAX_PERCENT.get() / 100;
     }
 
-    /** No analysis of this getter can rule out that its function runs a query. */
+    /** The function of this getter may run a query. */
     public String getText() {
         return MONEY.apply(cents);
     }

@@ -12,7 +12,7 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.ext.Provider;
 
-/** Is an opaque provider, behind which a node stores the response that it has sent. */
+/** Is an undeclared provider, behind which a node stores the response that it has sent. */
 @Provider
 @Audit.Audited
 public class Audit implements ContainerResponseFilter {
