@@ -19,6 +19,7 @@ import io.idempotent.jaxrs.internal.replay.Payroll.OpaqueMapper;
 import io.idempotent.jaxrs.internal.replay.Payroll.OpaqueWriter;
 import io.idempotent.jaxrs.internal.replay.Payroll.OutermostFilter;
 import io.idempotent.jaxrs.internal.replay.Payroll.Payslip;
+import org.glassfish.jersey.tutorial.TutorialFilter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,11 @@ public interface ProviderRules {
     default void subclassOfADeclaredFilter_isNotDeclared() {
         assertThat(choose(new StubbedEndpoint(ExtendedFilter.class), new Payslip()))
                 .isInstanceOf(Storage.Done.class);
+    }
+
+    @Test
+    default void filterInTheApplicationsArchive_isTheApplications_whateverItsPackage() {
+        assertThat(choose(new StubbedEndpoint(TutorialFilter.class), new Payslip())).isInstanceOf(Storage.Done.class);
     }
 
     @Test

@@ -77,7 +77,7 @@ final class Offer {
         }
     }
 
-    /** The method of {@link OfferResources}. The first two have a header key, and the others a key expression. */
+    /** The method of {@link OfferResources}. Its name says if it has a header key, which {@link #STAGE} has, too. */
     enum Endpoint {
         HEADER_KEY,
         STAGE,
@@ -88,6 +88,7 @@ final class Offer {
         TENDER,
         PLAIN,
         GUARDED,
+        GUARDED_HEADER_KEY,
         ALLOWING_GUESTS,
         PRIVATE,
         PRIVATE_VOID,

@@ -123,6 +123,15 @@ public final class OfferResources {
         }
 
         @POST
+        @Path("GUARDED_HEADER_KEY/{id}")
+        @Guarded
+        @Idempotent(type = KeyType.HEADER)
+        @Transactional
+        public Prices.Articles guardedByHeader() {
+            return (Prices.Articles) Offer.current().run();
+        }
+
+        @POST
         @Path("HEADER_KEY/{id}")
         @Idempotent(type = KeyType.HEADER, anonymous = AnonymousAccess.ALLOW, replayOn = Declined.class)
         @Transactional

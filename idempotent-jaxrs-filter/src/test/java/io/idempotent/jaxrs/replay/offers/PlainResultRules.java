@@ -129,10 +129,11 @@ interface PlainResultRules {
         assertThat(List.of(offer.to(CLERK), offer.to(CLERK))).containsExactly("200 " + UNSORTED, GONE);
     }
 
-    @Test
-    default void resultThatAnOuterInterceptorWithholds_reachesNoRetry() {
-        Offer secret = new Offer(Behind.NONE, Endpoint.GUARDED).returning(() -> new Articles(Set.of("secret")));
-        Offer open = new Offer(Behind.NONE, Endpoint.GUARDED).returning(() -> new Articles(Set.of("tea")));
+    @ParameterizedTest
+    @EnumSource(names = {"GUARDED", "GUARDED_HEADER_KEY"})
+    default void resultThatAnOuterInterceptorWithholds_reachesNoRetry(Endpoint endpoint) {
+        Offer secret = new Offer(Behind.NONE, endpoint).returning(() -> new Articles(Set.of("secret")));
+        Offer open = new Offer(Behind.NONE, endpoint).returning(() -> new Articles(Set.of("tea")));
 
         assertThat(List.of(secret.to(CLERK), secret.to(CLERK))).containsExactly("500 failed", GONE);
         assertThat(List.of(open.to(CLERK), open.to(CLERK))).containsOnly("200 {\"names\":[\"tea\"]}");
