@@ -40,7 +40,7 @@ public class WebhookResource {
     @Path("argument")
     @Consumes("text/plain")
     @Transactional(rollbackOn = Exception.class)
-    @Idempotent(name = "webhook-argument", key = "#{id}")
+    @Idempotent(name = "webhook-argument", key = "#{id}", anonymous = AnonymousAccess.ALLOW)
     public Response argument(@HeaderParam("webhook-id") String id, String body) throws CheckedFailure {
         return booked(body);
     }
@@ -56,7 +56,7 @@ public class WebhookResource {
     @Path("form")
     @Consumes("application/x-www-form-urlencoded")
     @Transactional(rollbackOn = Exception.class)
-    @Idempotent(name = "webhook-form", key = "#{form.effect[0]}")
+    @Idempotent(name = "webhook-form", key = "#{form.effect[0]}", anonymous = AnonymousAccess.ALLOW)
     public Response form(MultivaluedMap<String, String> form) throws CheckedFailure {
         return booked(form.getFirst("effect"));
     }

@@ -269,15 +269,13 @@ class QuarkusIT extends ServerSuite {
     @Order(3)
     @DisplayName("user of a Uni is not taken for a guest")
     void reactiveUser() {
-        assertThat(List.of("before", "after")).allSatisfy(whenKnown -> {
-            String path = "quotes/" + fresh();
-            HttpResponse<byte[]> first = http().call(path, Map.of("X-Known", whenKnown));
+        String path = "quotes/" + fresh();
+        HttpResponse<byte[]> first = http().call(path, Map.of("X-Stranger", "1", "X-Known", "before"));
 
-            assertThat(Http.text(first)).startsWith("discount");
-            assertProblem(http().call(path), 409, "answer-gone");
-            assertSameResponse(first, http().call(path, Map.of("X-Known", "after")), 200);
-            assertThat(http().get(path)).isEqualTo("1");
-        });
+        assertThat(Http.text(first)).startsWith("discount");
+        assertProblem(http().call(path, Map.of("X-Stranger", "1")), 403, "not-allowed");
+        assertSameResponse(first, http().call(path, Map.of("X-Stranger", "1", "X-Known", "after")), 200);
+        assertThat(http().get(path)).isEqualTo("1");
     }
 
     /** No filter sees the error response, so only Quarkus can report that the request is over. */

@@ -37,8 +37,7 @@ record ResponseComparison(Http http, String resource, List<String> keyTypes) {
         new ResponseComparison(http, "shapes", List.of("header", "argument", "claimed"))
                 .assertRetries("entity", "view", "flagged", "filterStream", "interceptorStream");
         new ResponseComparison(http, "shapes", List.of("header", "argument")).assertRetries("stream");
-        shapes.assertForAnotherUser(true, "intercepted", "entity");
-        shapes.assertForAnotherUser(false, "asked", "view");
+        shapes.assertAnotherUserIsRejected("intercepted", "entity", "asked", "view");
     }
 
     /** Retries after the response, after the client has hung up, and before the response. */
@@ -61,13 +60,13 @@ record ResponseComparison(Http http, String resource, List<String> keyTypes) {
         });
     }
 
-    private void assertForAnotherUser(boolean isReplayed, String... methods) {
+    private void assertAnotherUserIsRejected(String... methods) {
         for (String method : methods) {
             String key = key("argument");
-            String first = unframed(seen(http.call(path("argument", method), Map.of(KEY, key))));
+            assertThat(seen(http.call(path("argument", method), Map.of(KEY, key)))).startsWith("20");
             assertThat(unframed(seen(http.call(path("argument", method), Map.of(KEY, key, "X-User", "bob")))))
                     .as("%s for another user", method)
-                    .contains(isReplayed ? first : "answer-gone");
+                    .contains("not-allowed");
         }
     }
 
@@ -107,7 +106,7 @@ record ResponseComparison(Http http, String resource, List<String> keyTypes) {
     }
 
     /**
-     * Also stages a crash after the commit. The node survives it, so exact replay takes it for a filter that has thrown,
+     * Also stages a crash after the commit. The node survives it, so the library takes it for a filter that has thrown,
      * and rebuilds no response.
      */
     void assertSame(String... methods) {

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios.ee;
 
+import io.idempotent.AnonymousAccess;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -41,7 +42,7 @@ public class EnterpriseWebhook {
     @POST
     @Consumes("text/plain")
     @Produces("application/json")
-    @Idempotent(name = "enterprise-webhook", key = "#{id}")
+    @Idempotent(name = "enterprise-webhook", key = "#{id}", anonymous = AnonymousAccess.ALLOW)
     public Response receive(@HeaderParam("webhook-id") String id, @PathParam("status") int status, String body)
             throws CheckedFailure {
         Receipt receipt = work.perform(body, "1", End.NORMAL);
