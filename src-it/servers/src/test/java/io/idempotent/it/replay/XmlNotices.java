@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.replay;
 
+import io.idempotent.AnonymousAccess;
 import java.util.UUID;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -31,7 +32,7 @@ public class XmlNotices {
     @Produces("application/xml")
     @OrdinaryFilters.WithCors
     @Transactional
-    @Idempotent(key = "#{event}", whenInProgress = WhenInProgress.WAIT, waitLimit = "20s")
+    @Idempotent(key = "#{event}", whenInProgress = WhenInProgress.WAIT, waitLimit = "20s", anonymous = AnonymousAccess.ALLOW)
     public Response receive(@PathParam("event") String event) {
         return Response.ok(new Acknowledgement()).build();
     }
