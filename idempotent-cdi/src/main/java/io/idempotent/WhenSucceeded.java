@@ -10,7 +10,8 @@ public enum WhenSucceeded {
     REJECT,
     /**
      * A success releases the key, so the next call runs the method again. The key then only acts as a lock against
-     * concurrent runs.
+     * concurrent runs. A lock that joins its caller's transaction needs the isolation level READ COMMITTED, and
+     * otherwise throws {@link InvalidOperationException}.
      */
     RUN_AGAIN
 }

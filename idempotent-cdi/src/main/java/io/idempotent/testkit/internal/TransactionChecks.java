@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 
-import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 
@@ -43,7 +42,7 @@ final class TransactionChecks {
 
     private List<Acquisition> runBatch(List<Digest> keys, List<Digest> done) {
         List<Acquisition> replies =
-                calls.node().claimAll(keys.stream().map(Calls::call).toList(), DONE, SnapshotRule.STRICTEST);
+                calls.node().claimAll(keys.stream().map(Calls::call).toList(), DONE);
         for (int i = 0; i < replies.size(); i++) {
             if (done.contains(keys.get(i))) {
                 expect(Acquisition.Succeeded.class, replies.get(i), "A duplicate in a batch");

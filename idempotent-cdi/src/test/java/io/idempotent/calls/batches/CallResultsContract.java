@@ -4,6 +4,7 @@ package io.idempotent.calls.batches;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Synchronization;
@@ -31,9 +33,11 @@ import io.idempotent.KeyPart;
 import io.idempotent.KeyReusedException;
 import io.idempotent.KeyType;
 import io.idempotent.KeyedCall;
+import io.idempotent.OperationInProgressException;
 import io.idempotent.Recovery;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionBoundary;
+import io.idempotent.TransactionLostException;
 import io.idempotent.WhenInProgress;
 import io.idempotent.testing.OtherThread;
 import org.junit.jupiter.api.Test;
@@ -175,6 +179,39 @@ abstract class CallResultsContract extends BatchContract {
             }
         }
         assertThat(each(order -> {}, "a", "b", "c")).containsExactly(REPLAYED, RAN, REPLAYED);
+    }
+
+    @Test
+    void itemThatLosesToAnotherCall_isDeliveredAgain() throws Exception {
+        List<Exception> losses = List.of(
+                new OperationInProgressException("lock", Duration.ofSeconds(1)),
+                TransactionLostException.rolledBack("lock", "no claim.", new IllegalStateException()),
+                new SQLException("deadlock", "40P01"),
+                new SQLException("lock timeout", "HY000", 1205));
+
+        for (Exception loss : losses) {
+            book = builder().build();
+            assertThat(each(at("b", throwing(new IllegalStateException(loss))), "a", "b"))
+                    .as(loss.toString())
+                    .containsExactly(RAN, IN_PROGRESS);
+            assertThat(each(order -> {}, "a", "b")).containsExactly(REPLAYED, RAN);
+        }
+    }
+
+    /** MySQL's driver reports both a statement on a broken connection and a wrong argument with this SQLState. */
+    @Test
+    void errorThatMayBeALostConnection_failsItsItemOnlyAtTheSecondTime() throws Exception {
+        ItemAction<String> closed = throwing(new IllegalStateException(new SQLException("closed", "S1009")));
+        AtomicBoolean isFirst = new AtomicBoolean(true);
+        ItemAction<String> closedOnce = order -> {
+            if (isFirst.getAndSet(false)) {
+                closed.run(order);
+            }
+        };
+
+        assertThat(each(closedOnce, "a")).containsExactly(RAN);
+        assertThat(each(closed, "b")).containsExactly(FAILED);
+        assertThat(rows()).isOne();
     }
 
     @Test

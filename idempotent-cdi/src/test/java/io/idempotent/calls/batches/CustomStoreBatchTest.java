@@ -27,10 +27,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static io.idempotent.CallResult.Status.FAILED;
+import static io.idempotent.CallResult.Status.IN_PROGRESS;
 import static io.idempotent.CallResult.Status.RAN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -107,17 +107,16 @@ class CustomStoreBatchTest extends CallResultsContract {
         assertEvents(Outcome.EXECUTED, Outcome.FREED, Outcome.EXECUTED);
     }
 
-    @ParameterizedTest
-    @CsvSource({"b, 1", "a b, 2"})
-    void failoverThatLeavesANestedKeyLocked_blamesNoItem(String orders, int expectedRuns) {
+    @Test
+    void failoverThatLeavesANestedKeyLocked_blamesNoItem() throws Exception {
         Supplier<Transition> lost = () -> Transition.unavailable(new IllegalStateException("failover"));
-        AtomicInteger runs = new AtomicInteger();
-        ItemAction<String> pay = nestedCall(runs, Map.of("complete", lost, "release", lost));
+        Map<String, Supplier<?>> replies = Map.of("complete", lost, "release", lost);
 
-        assertThatThrownBy(() -> each(at("b", pay), orders.split(" ", -1)))
+        assertThatThrownBy(() -> each(at("b", nestedCall(new AtomicInteger(), replies)), "b"))
                 .isInstanceOf(StoreUnavailableException.class)
                 .hasMessageContaining("'pay-");
-        assertThat(runs).hasValue(expectedRuns);
+        assertThat(each(at("b", nestedCall(new AtomicInteger(), replies)), "a", "b"))
+                .containsExactly(RAN, IN_PROGRESS);
     }
 
     @Test

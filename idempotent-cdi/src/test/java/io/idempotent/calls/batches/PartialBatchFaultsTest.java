@@ -14,6 +14,7 @@ import io.idempotent.IdempotentOperation;
 import io.idempotent.KeyedCall.Action;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionLostException;
+import io.idempotent.WhenSucceeded;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.CommitCuts;
 import io.idempotent.testing.CuttingDriver;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -93,6 +95,24 @@ class PartialBatchFaultsTest {
 
         assertThat(withFaultInLast(hasKeys, caught)).containsExactly(Status.RAN, Status.FAILED);
         assertThat(rows()).isOne();
+    }
+
+    @Test
+    void caughtSqlErrorBesideALock_failsItsItem() throws Exception {
+        IdempotentOperation<Void> lock = application
+                .bean(Idempotency.class)
+                .operation("lock")
+                .whenSucceeded(WhenSucceeded.RUN_AGAIN)
+                .build();
+        Action caught = () -> assertThatThrownBy(() -> application.execute("DELETE FROM nowhere"))
+                .hasStackTraceContaining("nowhere");
+        Action beforeLock = () -> {
+            caught.run();
+            lock.key("tea").run(() -> {});
+        };
+
+        assertThat(withFaultInLast(false, beforeLock)).containsExactly(Status.RAN, Status.FAILED);
+        assertThat(withFaultInLast(false, () -> lock.key("tea").run(caught))).containsExactly(Status.RAN, Status.FAILED);
     }
 
     @ParameterizedTest

@@ -5,10 +5,12 @@ package io.idempotent.calls.locks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
+import io.idempotent.IdempotencyContext;
 import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.TestDatabase;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -30,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @Tag("mariadb")
 @ParameterizedClass
 @DatabaseSource({
-    "MARIADB, REPEATABLE_READ, PLAIN",
+    "MARIADB, READ_COMMITTED, PLAIN",
     "POSTGRESQL, READ_COMMITTED, PLAIN",
     "H2, READ_COMMITTED, REDIS_IN_FRONT",
     "H2, READ_COMMITTED, REDIS_ALONE"
@@ -120,6 +123,23 @@ class LockEndTest {
             assertThat(List.of(second.get(), third.get())).isEqualTo(commits ? List.of(2, 3) : List.of(1, 2));
             assertThat(log.warnings()).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void isOwner_isFalseOnceTheLockIsReleased(boolean isJoined) throws Exception {
+        List<Boolean> seen = new CopyOnWriteArrayList<>();
+        Callable<IdempotencyContext> call = () -> stock.await(cluster.newArticle(), () -> {
+            IdempotencyContext context = stock.captureContext();
+            seen.add(context.isOwner());
+            stock.runAfterCommit(() -> seen.add(context.isOwner()));
+            return context;
+        });
+
+        IdempotencyContext ended = isJoined ? stock.inTransaction(call) : call.call();
+
+        assertThat(seen).as("in the method, and in a task after its commit").containsExactly(true, false);
+        assertThat(ended.isOwner()).isFalse();
     }
 
     @Test

@@ -2,7 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.locks;
 
-import java.sql.SQLTransactionRollbackException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,6 @@ import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.Transact
 import io.idempotent.OperationInProgressException;
 import io.idempotent.TransactionLostException;
 import io.idempotent.testing.DatabaseSource;
-import io.idempotent.testing.LogBook;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
@@ -33,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Every caller gets its turn: if the work fits into the {@code waitLimit}, all callers of a lock run, none overlaps, and
- * a counter under the lock loses nothing. Only a caller with a stale snapshot may be rejected, and it is told why.
+ * a counter under the lock loses nothing. Above READ COMMITTED, the database may abort a caller for its snapshot.
  */
 @Tag("slow")
 @Tag("mariadb")
@@ -44,6 +43,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
     "MARIADB, REPEATABLE_READ, SNAPSHOT_ISOLATION",
     "MARIADB, REPEATABLE_READ, XA",
     "MARIADB, REPEATABLE_READ, REDIS_IN_FRONT",
+    "MARIADB, READ_COMMITTED, REDIS_ALONE",
     "POSTGRESQL, READ_COMMITTED, PLAIN",
     "POSTGRESQL, REPEATABLE_READ, PLAIN",
     "POSTGRESQL, READ_COMMITTED, REDIS_IN_FRONT",
@@ -141,7 +141,8 @@ class LockProgressTest {
                 () -> {},
                 stock -> stock.await(article, () -> {
                     assertThat(inside.incrementAndGet()).as("callers inside").isOne();
-                    int total = stock.readTotal(article) + 1;
+                    boolean locksRead = cluster.hasSnapshots() && race.joined() != Joined.NONE;
+                    int total = (locksRead ? stock.readTotalForUpdate(article) : stock.readTotal(article)) + 1;
                     LockSupport.parkNanos(WORK.toNanos());
                     // A conflict in the update can make the database roll back, and so release the lock at once.
                     inside.decrementAndGet();
@@ -248,7 +249,7 @@ class LockProgressTest {
 
     @ParameterizedTest
     @MethodSource("freeLocks")
-    void lockThatIsFreeAgain_isTaken_orTheStaleSnapshotIsReported(
+    void lockThatIsFreeAgain_isTaken_unlessTheDatabaseAbortsTheCaller(
             Refusing refusing, Before before, Holding holding, boolean isHolderJoined) throws Exception {
         String article = cluster.newArticle();
         Stock stock = cluster.stock(0);
@@ -274,23 +275,16 @@ class LockProgressTest {
         held.release();
         assertThat((isAfter ? later : earlier).get()).isTrue();
 
-        boolean mayBeStale = cluster.hasSnapshots() && beginsSnapshot(before, holding);
-        try (LogBook log = LogBook.open()) {
-            ready.release();
-            Optional<Boolean> hasRun = outcomeOf(isAfter ? earlier : later, mayBeStale);
-            if (hasRun.equals(Optional.of(false))) {
-                assertThat(mayBeStale).as("the snapshot may be stale").isTrue();
-                assertThat(log.warnings()).anyMatch(warning -> warning.matches("IDEMPOTENT-735.*READ COMMITTED.*"));
-            }
-            assertThat(cluster.thirdNode().readTotal(article)).isEqualTo(hasRun.orElse(false) ? 3 : 2);
-        }
+        ready.release();
+        boolean mayAbort = cluster.hasSnapshots()
+                && (cluster.isInnoDb() ? setup == Cluster.Setup.SNAPSHOT_ISOLATION : beginsSnapshot(before, holding));
+        Optional<Boolean> hasRun = outcomeOf(isAfter ? earlier : later, mayAbort);
+        assertThat(hasRun).as("a free lock is never turned away").isNotEqualTo(Optional.of(false));
+        assertThat(cluster.thirdNode().readTotal(article)).isEqualTo(hasRun.isPresent() ? 3 : 2);
     }
 
-    private boolean beginsSnapshot(Before before, Holding holding) {
-        boolean triesFirst = holding == Holding.DURING_A_FIRST_TRY;
-        return cluster.isInnoDb()
-                ? before == Before.READ || (triesFirst && before != Before.NOTHING)
-                : triesFirst || before != Before.NOTHING;
+    private static boolean beginsSnapshot(Before before, Holding holding) {
+        return holding == Holding.DURING_A_FIRST_TRY || before != Before.NOTHING;
     }
 
     private interface Step {
@@ -381,9 +375,10 @@ class LockProgressTest {
 
     /** Outside InnoDB, even the try to take the lock begins a snapshot. A node tries only if none of its calls has it. */
     private boolean mayLockBeStale(Race race) {
-        boolean hasSnapshot =
-                cluster.isInnoDb() ? race.before() == Before.READ : race.before() != Before.NOTHING || race.nodes() > 1;
-        return cluster.hasSnapshots() && hasSnapshot;
+        boolean abortsForSnapshot = cluster.isInnoDb()
+                ? setup == Cluster.Setup.SNAPSHOT_ISOLATION && race.joined() != Joined.NONE
+                : race.before() != Before.NOTHING || race.nodes() > 1;
+        return cluster.hasSnapshots() && abortsForSnapshot;
     }
 
     /**
@@ -408,9 +403,9 @@ class LockProgressTest {
             assertThat(rejected)
                     .hasMessageContaining(cluster.hasSnapshots() ? "READ COMMITTED" : "The method did not run");
             return Optional.empty();
-        } catch (SQLTransactionRollbackException conflict) {
-            // H2 takes a snapshot of each table, and itself rejects the work's update of a row that has changed since.
-            if (!mayBeRejected || database != TestDatabase.H2) {
+        } catch (SQLException conflict) {
+            // H2, and MariaDB with snapshot isolation, reject the work's own access to a row that has changed since.
+            if (!mayBeRejected || !(database == TestDatabase.H2 || setup == Cluster.Setup.SNAPSHOT_ISOLATION)) {
                 throw conflict;
             }
             return Optional.empty();

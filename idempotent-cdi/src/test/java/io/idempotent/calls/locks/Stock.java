@@ -6,10 +6,8 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,12 +17,9 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 
 import io.idempotent.AfterCommitTasks;
-import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyContext;
 import io.idempotent.Idempotent;
-import io.idempotent.IdempotentOperation;
 import io.idempotent.Recovery;
-import io.idempotent.TransactionBoundary;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
 
@@ -32,9 +27,6 @@ import io.idempotent.WhenSucceeded;
 @ApplicationScoped
 public class Stock {
     static final String TABLE = "CREATE TABLE stock (article VARCHAR(100) NOT NULL PRIMARY KEY, total INTEGER)";
-
-    /** The check of the snapshot is off for the operations whose work reads with FOR UPDATE. */
-    static final String SUPPRESSED_CHECKS = "careful-wait:735,careful-skip:735";
 
     @Inject
     DataSource source;
@@ -48,8 +40,7 @@ public class Stock {
     @Inject
     AfterCommitTasks afterCommit;
 
-    @Inject
-    Idempotency idempotency;
+    private volatile boolean locksReads;
 
     @Transactional(rollbackOn = Exception.class)
     @Idempotent(
@@ -60,18 +51,6 @@ public class Stock {
             recovery = Recovery.RETRY,
             waitLimit = "20s")
     public <T> T await(String article, Callable<T> work) throws Exception {
-        return work.call();
-    }
-
-    @Transactional(rollbackOn = Exception.class)
-    @Idempotent(
-            name = "careful-wait",
-            key = "#{article}",
-            whenSucceeded = WhenSucceeded.RUN_AGAIN,
-            whenInProgress = WhenInProgress.WAIT,
-            recovery = Recovery.RETRY,
-            waitLimit = "20s")
-    public <T> T awaitCarefully(String article, Callable<T> work) throws Exception {
         return work.call();
     }
 
@@ -99,58 +78,9 @@ public class Stock {
     }
 
     @Transactional(rollbackOn = Exception.class)
-    @Idempotent(
-            name = "careful-skip",
-            key = "#{article}",
-            whenSucceeded = WhenSucceeded.RUN_AGAIN,
-            whenInProgress = WhenInProgress.SKIP,
-            recovery = Recovery.RETRY)
-    public Optional<Integer> skipCarefully(String article, Callable<Integer> work) throws Exception {
-        return Optional.of(work.call());
-    }
-
-    @Transactional(rollbackOn = Exception.class)
     @Idempotent(name = "reject", key = "#{article}", whenSucceeded = WhenSucceeded.RUN_AGAIN, recovery = Recovery.RETRY)
     public int reject(String article, Callable<Integer> work) throws Exception {
         return work.call();
-    }
-
-    /** Without a caller's transaction, the work commits by itself. */
-    @Idempotent(
-            name = "bare-wait",
-            key = "#{article}",
-            whenSucceeded = WhenSucceeded.RUN_AGAIN,
-            whenInProgress = WhenInProgress.WAIT,
-            recovery = Recovery.RETRY,
-            waitLimit = "20s")
-    public int awaitWithoutTransaction(String article, Callable<Integer> work) throws Exception {
-        return work.call();
-    }
-
-    @Idempotent(
-            name = "bare-reject",
-            key = "#{article}",
-            whenSucceeded = WhenSucceeded.RUN_AGAIN,
-            recovery = Recovery.RETRY)
-    public int rejectWithoutTransaction(String article, Callable<Integer> work) throws Exception {
-        return work.call();
-    }
-
-    /** A call without a transaction reserves the key, and one in its caller's transaction runs as a batch. */
-    public int rejectOrRunBatch(String article, Callable<Integer> work) throws Exception {
-        IdempotentOperation<Void> lock = idempotency
-                .operation("batch-reject")
-                .whenSucceeded(WhenSucceeded.RUN_AGAIN)
-                .transaction(TransactionBoundary.REQUIRED)
-                .recovery(Recovery.RETRY)
-                .build();
-        AtomicInteger total = new AtomicInteger();
-        if (registry.getTransactionKey() == null) {
-            lock.key(article).run(() -> total.set(work.call()));
-        } else {
-            lock.runBatch(List.of(article), item -> lock.key(item), item -> total.set(work.call()));
-        }
-        return total.get();
     }
 
     /** This is no lock: a duplicate waits for the first call's result. */
@@ -197,6 +127,10 @@ public class Stock {
             waitLimit = "20s")
     public void onceADay(String article, Callable<Integer> work) throws Exception {
         work.call();
+    }
+
+    public IdempotencyContext captureContext() {
+        return context.capture();
     }
 
     public long readFencingToken() {
@@ -259,15 +193,24 @@ public class Stock {
         return query("SELECT total FROM stock WHERE article = ?", article);
     }
 
-    /** Adds one with a plain read, which loses an update if the transaction's snapshot is stale. */
+    /** From now on, {@link #addOne} reads with {@code FOR UPDATE}. */
+    void lockReads() {
+        locksReads = true;
+    }
+
+    /** Adds one. With a plain read, that loses an update if the transaction's snapshot is stale. */
     public int addOne(String article) throws SQLException {
-        int total = readTotal(article) + 1;
+        int total = (locksReads ? readTotalForUpdate(article) : readTotal(article)) + 1;
         setTotal(article, total);
         return total;
     }
 
+    public int readTotalForUpdate(String article) throws SQLException {
+        return query("SELECT total FROM stock WHERE article = ? FOR UPDATE", article);
+    }
+
     public int addOneForUpdate(String article) throws SQLException {
-        int total = query("SELECT total FROM stock WHERE article = ? FOR UPDATE", article) + 1;
+        int total = readTotalForUpdate(article) + 1;
         setTotal(article, total);
         return total;
     }

@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @Tag("slow")
 @Tag("mariadb")
 @ParameterizedClass
-@DatabaseSource({"MARIADB, REPEATABLE_READ", "POSTGRESQL, READ_COMMITTED"})
+@DatabaseSource({"MARIADB, READ_COMMITTED", "MARIADB, REPEATABLE_READ", "POSTGRESQL, READ_COMMITTED"})
 class UnharmedWaitersTest {
     /** A holder works for longer than MySQL's shortest lock wait, so that several inserts could wait for its row. */
     private static final Duration LONG_WORK = Duration.ofMillis(1900);
@@ -139,7 +139,6 @@ class UnharmedWaitersTest {
         assertThat(caller.get()).isEqualTo(2);
     }
 
-    /** The search for the missing row must begin no snapshot, because a transaction that has written cannot drop it. */
     @Test
     void waiterWhoseRowWasReplaced_readsWhatTheHolderWrites() throws Exception {
         stock.inTransaction(() -> stock.await(article, () -> stock.addOne(article)));
@@ -259,7 +258,7 @@ class UnharmedWaitersTest {
     }
 
     private int callInThisTransaction(Stock node, boolean isLock, Callable<Integer> work) throws Exception {
-        return isLock ? node.awaitCarefully(article, work) : node.once(article, work);
+        return isLock ? node.await(article, work) : node.once(article, work);
     }
 
     private boolean callJobOrLock(Stock node, boolean isJob, Callable<Integer> work) throws Exception {

@@ -16,6 +16,7 @@ import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.protocol.attempt.Attempt;
 import io.idempotent.internal.protocol.attempt.GuardedTransaction;
 import io.idempotent.internal.protocol.operation.Call;
+import io.idempotent.internal.protocol.state.AttemptState;
 import io.idempotent.internal.protocol.state.Transaction;
 import io.idempotent.internal.protocol.store.DatabaseStore;
 import io.idempotent.internal.protocol.store.LayeredStore;
@@ -57,15 +58,18 @@ sealed interface BatchCompletion {
         if (newItems < 2 || !(LayeredStore.innermost(call.configuredStore()) instanceof DatabaseStore store)) {
             return Optional.empty();
         }
+        // A completer writes only claims, and the locks of a batch reserve their keys above READ COMMITTED.
+        boolean defers = newItems >= FEWEST_DEFERRED
+                && claimed.stream().allMatch(item -> item.state().key() == AttemptState.Ownership.CLAIMED);
         return GuardedTransaction.of(transaction, store)
                 .filter(guarded -> claimed.isEmpty() || !claimed.stream().allMatch(guarded::isInXaBranch))
-                .flatMap(guarded -> GuardedTransaction.checked(call, () -> choose(guarded, store, call, newItems)));
+                .flatMap(guarded -> GuardedTransaction.checked(call, () -> choose(guarded, store, call, defers)));
     }
 
     private static Optional<BatchCompletion> choose(
-            GuardedTransaction guarded, DatabaseStore store, Call call, int newItems) {
+            GuardedTransaction guarded, DatabaseStore store, Call call, boolean defers) {
         Optional<DatabaseStore.Completer> completer =
-                newItems >= FEWEST_DEFERRED ? store.deferCompletions() : Optional.empty();
+                defers ? store.deferCompletions() : Optional.empty();
         if (completer.isPresent()) {
             return Optional.of(new Deferred(guarded, call, completer.get(), new ArrayList<>()));
         }

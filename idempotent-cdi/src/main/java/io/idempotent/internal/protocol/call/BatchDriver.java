@@ -112,8 +112,9 @@ public final class BatchDriver {
                 .map(item -> new Item(item.index(), item.call().inBatch(eventDelivery), item.work()))
                 .toList();
         Set<Integer> ran = new LinkedHashSet<>();
-        Callable<@Nullable Object> transaction = () -> boundary.around(() -> ran.addAll(runOrRollBack(batched)));
-        if (joins && transactions.get().isPresent()) {
+        Caller caller = joins && transactions.get().isPresent() ? Caller.UNKNOWN : Caller.WITHOUT_TRANSACTION;
+        Callable<@Nullable Object> transaction = () -> boundary.around(() -> ran.addAll(runOrRollBack(batched, caller)));
+        if (caller == Caller.UNKNOWN) {
             transaction.call();
             return ran;
         }
@@ -198,15 +199,15 @@ public final class BatchDriver {
         return store.inspect(first.digest(), any -> true).isUnavailable();
     }
 
-    private List<Integer> runOrRollBack(List<Item> items) throws Exception {
+    private List<Integer> runOrRollBack(List<Item> items, Caller caller) throws Exception {
         try {
             Optional<BatchMarker> marker = markIfKeysAreMissing(items);
-            takeKeys(items);
+            takeKeys(items, caller);
             Optional<BatchCompletion> completion = beginCompletion(items);
             List<Integer> ran = new ArrayList<>();
             for (Item item : items) {
                 current = OptionalInt.of(item.index());
-                Optional<Gate.Decision> decision = decideOn(item.call());
+                Optional<Gate.Decision> decision = decideOn(item.call(), caller);
                 if (decision.isPresent()) {
                     phase = Phase.RUNNING;
                     proceed(decision.get(), item.work(), completion);
@@ -250,7 +251,7 @@ public final class BatchDriver {
                 .flatMap(found -> BatchCompletion.begin(found, items.get(0).call(), newItems, claimed));
     }
 
-    private void takeKeys(List<Item> items) throws Exception {
+    private void takeKeys(List<Item> items, Caller caller) throws Exception {
         SortedMap<String, Item> byDigest = new TreeMap<>();
         for (Item item : items) {
             if (item.call().hasKey() && !gate.isHeldHere(item.call())) {
@@ -259,7 +260,7 @@ public final class BatchDriver {
         }
         List<Item> sorted = List.copyOf(byDigest.values());
         List<Supplier<Gate.Decision>> decisions =
-                gate.admitAll(sorted.stream().map(Item::call).toList(), begin);
+                gate.admitAll(sorted.stream().map(Item::call).toList(), caller, begin);
         try {
             for (int i = 0; i < decisions.size(); i++) {
                 Item item = sorted.get(i);
@@ -277,9 +278,9 @@ public final class BatchDriver {
      * were decided when the batch began. A call is decided only now if it has no key, if an earlier item has the same
      * key, or if the transaction held the key before the batch began.
      */
-    private Optional<Gate.Decision> decideOn(Call call) throws Exception {
+    private Optional<Gate.Decision> decideOn(Call call, Caller caller) throws Exception {
         if (!waiting.containsKey(call.digest())) {
-            return admitUnlessDuplicate(call, () -> gate.admit(call, Gate.Entry.BATCH_ITEM, begin));
+            return admitUnlessDuplicate(call, () -> gate.admit(call, Gate.Entry.BATCH_ITEM, caller, begin));
         }
         return waiting.remove(call.digest());
     }

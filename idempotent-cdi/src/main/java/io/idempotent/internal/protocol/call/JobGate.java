@@ -23,18 +23,19 @@ final class JobGate {
     Optional<Gate.Decision> admit(Call call, CallDriver.Caller caller, long begin) {
         Call planned = ticks.plan(call);
         return ticks.unlessMissed(
-                planned, () -> gate.decideAndReport(planned, begin, () -> decide(planned, entryOf(planned, caller))));
+                planned, () -> gate.decideAndReport(planned, begin, () -> decide(planned, caller)));
     }
 
     /** A call for a tick that a run has already served is a duplicate of that run. */
-    private Gate.Decision decide(Call call, Gate.Entry entry) {
+    private Gate.Decision decide(Call call, CallDriver.Caller caller) {
+        Gate.Entry entry = entryOf(call, caller);
         Optional<Throwable> outage = entry == Gate.Entry.CALL ? FragileTimers.probe(call) : Optional.empty();
         if (outage.isPresent()) {
             throw CallRejections.unavailable(call, outage.get());
         }
         return ticks.finishedRun(call)
                 .map(outcome -> gate.replay(call, outcome))
-                .orElseGet(() -> gate.decide(call, entry));
+                .orElseGet(() -> gate.decide(call, entry, caller));
     }
 
     /**

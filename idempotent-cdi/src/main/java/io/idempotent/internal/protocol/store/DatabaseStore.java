@@ -44,6 +44,17 @@ public interface DatabaseStore extends IdempotencyStore {
 
     RecordWatch watch();
 
+    /** Returns the isolation level with which the pool hands out its connections. It is read once. */
+    Isolation isolationOfPool();
+
+    /**
+     * Returns the isolation level of the calling thread's transaction. To save a round trip, this is the pool's level
+     * if that is READ COMMITTED, and the driver would have to ask the database.
+     *
+     * @throws IllegalStateException if the database fails
+     */
+    Isolation isolationOfTransaction();
+
     /** Returns whether a reservation can commit without waiting for the disk, as {@link Reservation#commitsAsync} asks. */
     boolean hasAsyncCommit();
 
@@ -86,11 +97,10 @@ public interface DatabaseStore extends IdempotencyStore {
      * Claims the key of each reservation as {@link #claim} does, in the order of the list.
      *
      * @param reservations the reservations, each for a different key
-     * @param rule applies only to the keys of a lock
      * @return the replies in the same order. The list ends with the first reply that is neither {@code Acquired} nor
      *     {@code Succeeded}. Later keys may have been claimed nevertheless, so the transaction must then roll back
      */
-    List<Acquisition> claimAll(List<Reservation> reservations, Completion presumed, SnapshotRule rule);
+    List<Acquisition> claimAll(List<Reservation> reservations, Completion presumed);
 
     /**
      * Returns a {@link Completer}, which writes the outcomes of all items of a batch at once, and starts to watch the

@@ -4,7 +4,6 @@ package io.idempotent.internal.protocol.store;
 
 import java.util.Optional;
 
-import io.idempotent.internal.protocol.store.Sighting.OldRow;
 import io.idempotent.spi.Acquisition;
 import org.jspecify.annotations.Nullable;
 
@@ -16,13 +15,10 @@ public final class StaleSnapshotException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final boolean leavesTransactionUsable;
-    private final transient @Nullable OldRow changedRow;
 
-    private StaleSnapshotException(
-            String message, @Nullable Throwable cause, boolean leavesTransactionUsable, @Nullable OldRow changedRow) {
+    private StaleSnapshotException(String message, @Nullable Throwable cause, boolean leavesTransactionUsable) {
         super(message, cause);
         this.leavesTransactionUsable = leavesTransactionUsable;
-        this.changedRow = changedRow;
     }
 
     /** Returns the reply for a claim whose insert was rejected as a duplicate of a row that it cannot read. */
@@ -31,14 +27,7 @@ public final class StaleSnapshotException extends RuntimeException {
                 "Another call with this key has committed since this transaction took its snapshot, or the table has a"
                         + " unique constraint besides those of the schema script",
                 null,
-                true,
-                null));
-    }
-
-    /** Returns the reply for the claim of a lock whose row the transaction's snapshot shows in an older state. */
-    public static Acquisition ofChangedRow(OldRow row) {
-        return Acquisition.unavailable(new StaleSnapshotException(
-                "Another call has held this lock since this transaction took its snapshot", null, true, row));
+                true));
     }
 
     /** Returns the reply for a claim at which the database has aborted the transaction. */
@@ -47,8 +36,7 @@ public final class StaleSnapshotException extends RuntimeException {
                 "The database has aborted the transaction, because it conflicts with one that has committed since its"
                         + " snapshot",
                 error,
-                false,
-                null));
+                false));
     }
 
     /** Returns the exception if it is the reason for the store's reply. */
@@ -57,11 +45,6 @@ public final class StaleSnapshotException extends RuntimeException {
                         && rejected.cause().orElse(null) instanceof StaleSnapshotException stale
                 ? Optional.of(stale)
                 : Optional.empty();
-    }
-
-    /** Returns the row if the reply reports that a lock is free, and only the snapshot keeps the call from running. */
-    public static Optional<OldRow> findChangedRow(Acquisition reply) {
-        return in(reply).map(stale -> stale.changedRow);
     }
 
     /** Returns whether the reply reports a stale snapshot, and the caller's transaction can still commit. */

@@ -6,7 +6,6 @@ import java.util.Optional;
 
 import io.idempotent.internal.protocol.store.Replies;
 import io.idempotent.internal.protocol.store.RetentionMargin;
-import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.internal.store.sql.Row.State;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.spi.Acquisition;
@@ -25,7 +24,6 @@ import io.idempotent.spi.Reservation;
  *     another run of the job
  * @param released an attempt that is known to have released the key, although the transaction's snapshot may still show
  *     it as running
- * @param rule what the claim of a lock does if the transaction's snapshot misses the end of the previous holder
  * @param onRowFound runs if the key turns out to have a row
  * @param isInXaBranch whether the connection that inserts the row was found to be in an XA branch; see {@link XaClaims}
  */
@@ -35,13 +33,12 @@ public record Claim(
         boolean readsFirst,
         boolean recurs,
         Optional<Owner> released,
-        SnapshotRule rule,
         Runnable onRowFound,
         boolean isInXaBranch) {
 
     /** Creates a claim for a key that does not belong to a periodic job. */
     public Claim(Reservation reservation, Completion presumed, boolean readsFirst, Runnable onRowFound) {
-        this(reservation, presumed, readsFirst, false, Optional.empty(), SnapshotRule.STRICTEST, onRowFound, false);
+        this(reservation, presumed, readsFirst, false, Optional.empty(), onRowFound, false);
     }
 
     /** Returns whether the key is a lock's, whose calls store no outcome. */
@@ -54,16 +51,12 @@ public record Claim(
         return released.filter(row.owner()::equals).isPresent();
     }
 
-    Claim withRule(SnapshotRule other) {
-        return new Claim(reservation, presumed, readsFirst, recurs, released, other, onRowFound, isInXaBranch);
-    }
-
     Claim inXaBranch() {
-        return new Claim(reservation, presumed, readsFirst, recurs, released, rule, onRowFound, true);
+        return new Claim(reservation, presumed, readsFirst, recurs, released, onRowFound, true);
     }
 
     Claim presuming(Completion other) {
-        return new Claim(reservation, other, readsFirst, recurs, released, rule, onRowFound, isInXaBranch);
+        return new Claim(reservation, other, readsFirst, recurs, released, onRowFound, isInXaBranch);
     }
 
     /**

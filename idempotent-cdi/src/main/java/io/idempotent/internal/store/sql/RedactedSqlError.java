@@ -36,10 +36,26 @@ public final class RedactedSqlError extends Exception {
      */
     private static final String FIRST_PARAMETER = "$1 = ";
 
+    private final String state;
+
     private RedactedSqlError(SQLException error) {
         super("An error of the database, whose own message could quote data: "
                 + error.getClass().getName() + ", SQLState " + error.getSQLState() + ", code " + error.getErrorCode());
         setStackTrace(error.getStackTrace());
+        state = String.valueOf(error.getSQLState());
+    }
+
+    /** Returns the SQLStates of all database errors in a failure, including those that have been redacted. */
+    static List<String> states(Throwable failure) {
+        List<String> states = new ArrayList<>();
+        for (Throwable cause : all(failure)) {
+            if (cause instanceof SQLException error) {
+                states.add(String.valueOf(error.getSQLState()));
+            } else if (cause instanceof RedactedSqlError redacted) {
+                states.add(redacted.state);
+            }
+        }
+        return states;
     }
 
     /**

@@ -6,7 +6,6 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 import io.idempotent.internal.protocol.store.Sighting.OldRow;
-import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;
 
@@ -16,11 +15,11 @@ public interface RowClaims {
     /** Inserts a retired row in the caller's transaction. Returns empty if the key already has a row. */
     Optional<Acquisition> insertRetired(Session session, Claim claim) throws SQLException;
 
-    /** Locks and updates a free row in the caller's transaction, without waiting. Returns empty if the row is gone. */
-    Optional<Acquisition> takeOver(Session session, Claim claim, OldRow row, SnapshotRule rule) throws SQLException;
-
-    /** Reads a key's row in the caller's transaction, and waits as briefly as possible if that read takes a lock. */
-    Optional<Row> readInSnapshot(Session session, Digest digest) throws SQLException;
+    /**
+     * Locks and updates a free row in the caller's transaction, without waiting. Returns empty if the row is gone,
+     * or another call has reserved it.
+     */
+    Optional<Acquisition> takeOver(Session session, Claim claim, OldRow row) throws SQLException;
 
     /** Retires a free row in one of the library's own transactions. Returns false if it is locked or has changed. */
     boolean retire(Session session, Row row) throws SQLException;

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql;
 
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
@@ -11,11 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 
 import io.idempotent.internal.protocol.store.InPlaceClaims;
+import io.idempotent.internal.protocol.store.Isolation;
 import io.idempotent.internal.protocol.store.LruMaps;
 import io.idempotent.internal.protocol.store.Replies;
 import io.idempotent.internal.protocol.store.Sighting;
 import io.idempotent.internal.protocol.store.Sighting.OldRow;
-import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
@@ -26,16 +25,13 @@ import io.idempotent.spi.Reservation;
 /**
  * Claims keys in place, and remembers the rows of this node's locks. Thread-safe.
  *
- * <p>A claim cannot give a row's lock back before its transaction ends, so it must never lock the row of a running
- * reservation. It therefore locks a <em>retired</em> row, whose attempt numbers are used up. The reservations of every
- * release replace such a row by one with a new id, so a retired row is not in progress again; {@link RowReplacement} has
- * the one exception.
+ * <p>Above READ COMMITTED, a claim cannot give a row's lock back before its transaction ends, so it must never lock the
+ * row of a running reservation. It therefore locks a <em>retired</em> row, whose attempt numbers are used up. The
+ * reservations of every release replace such a row by one with a new id, so a retired row is not in progress again;
+ * {@link RowReplacement} has the one exception. A node remembers only such rows.
  */
 final class SqlInPlaceClaims implements InPlaceClaims {
     private static final int MAX_KEYS = 10_000;
-
-    /** The key of the transaction resource which notes that the transaction has read a lock's row. */
-    private static final String HAS_READ = SqlInPlaceClaims.class.getName();
 
     private final SqlStore store;
     private final RowClaims statements;
@@ -81,34 +77,30 @@ final class SqlInPlaceClaims implements InPlaceClaims {
     }
 
     @Override
-    public boolean expectsRow(Digest digest) {
-        return findKnownRow(digest).isPresent() || expectsUnknownRow(digest);
-    }
-
-    @Override
-    public boolean usesSnapshot() {
-        return new SqlRecordWatch(store)
-                .checkInCallersTransaction(session ->
-                        session.connection().getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED);
-    }
-
-    @Override
-    public Optional<Acquisition> claimLock(Reservation reservation, SnapshotRule rule) {
+    public Acquisition claimLock(Reservation reservation) {
         return claim(reservation, Completion.FREE, (session, claim) -> {
-            Optional<OldRow> row = session.resource(reservation.owner(), ClaimedRow.class)
-                    .map(own -> new OldRow(own.id(), reservation.owner()))
-                    .or(() -> findKnownRow(reservation.digest()));
-            if (row.isEmpty()) {
-                return expectsUnknownRow(reservation.digest())
-                        ? Optional.empty()
-                        : statements.insertRetired(session, claim);
-            }
-            Optional<Acquisition> reply = statements.takeOver(session, claim, row.get(), rule);
-            if (reply.isEmpty()) {
-                forget(reservation.digest());
-            }
-            return reply;
-        });
+                    Optional<Acquisition> reply = claimFromMemory(session, claim);
+                    return reply.isPresent() ? reply : claimAfterReading(session, claim);
+                })
+                .orElse(Replies.IN_PROGRESS);
+    }
+
+    /** Takes the row that this node remembers, or inserts one. Returns empty if the key has another row. */
+    private Optional<Acquisition> claimFromMemory(Session session, Claim claim) throws SQLException {
+        Reservation reservation = claim.reservation();
+        Optional<OldRow> row = session.resource(reservation.owner(), ClaimedRow.class)
+                .map(own -> new OldRow(own.id(), reservation.owner()))
+                .or(() -> findKnownRow(reservation.digest()));
+        if (row.isEmpty()) {
+            return expectsUnknownRow(reservation.digest())
+                    ? Optional.empty()
+                    : statements.insertRetired(session, claim);
+        }
+        Optional<Acquisition> reply = takeOverOrInsert(session, claim, row);
+        if (reply.isEmpty()) {
+            forget(reservation.digest());
+        }
+        return reply;
     }
 
     /**
@@ -127,41 +119,46 @@ final class SqlInPlaceClaims implements InPlaceClaims {
                 .map(KnownRow::row);
     }
 
-    @Override
-    public Acquisition claimAfterReading(Reservation reservation, SnapshotRule rule) {
-        Optional<Acquisition> reply = claim(reservation, Completion.FREE, (session, claim) -> {
-            session.putResource(HAS_READ, true);
-            Optional<Row> row = statements.readInSnapshot(session, reservation.digest());
-            return row.isPresent() && !row.get().canBeTakenOver()
-                    ? Optional.of(row.get().replyTo(reservation))
-                    : takeOverOrInsert(session, claim, row.map(Row::asOldRow), rule);
-        });
-        return reply.orElse(Replies.IN_PROGRESS);
+    /**
+     * Reads the row in the caller's transaction, and takes it if it is free. Above READ COMMITTED, it returns empty
+     * rather than risk a lock on the row of a running reservation.
+     */
+    private Optional<Acquisition> claimAfterReading(Session session, Claim claim) throws SQLException {
+        Dialect dialect = store.database().dialect();
+        Reservation reservation = claim.reservation();
+        if (hasSnapshots() && dialect.holdsReadLocks(session)) {
+            return Optional.empty();
+        }
+        Row row = dialect.read(session, reservation.digest()).orElse(null);
+        if (row == null) {
+            return statements.insertRetired(session, claim);
+        }
+        if (!row.canBeTakenOver()) {
+            return Optional.of(row.replyTo(reservation));
+        }
+        return hasSnapshots() && needsRetirement(row) && !row.owner().equals(reservation.owner())
+                ? Optional.empty()
+                : takeOverOrInsert(session, claim, Optional.of(row.asOldRow()));
     }
 
     @Override
-    public boolean blocksHolder() {
-        return new SqlRecordWatch(store)
-                .checkInCallersTransaction(
-                        session -> session.resource(HAS_READ, Boolean.class).isPresent()
-                                && store.database().dialect().holdsReadLocks(session));
-    }
-
-    @Override
-    public Optional<Acquisition> claimSighted(
-            Sighting seen, Reservation reservation, Completion presumed, SnapshotRule rule) {
-        return claim(reservation, presumed, (session, claim) -> takeOverOrInsert(session, claim, seen.oldRow(), rule));
+    public Optional<Acquisition> claimSighted(Sighting seen, Reservation reservation, Completion presumed) {
+        return claim(reservation, presumed, (session, claim) -> takeOverOrInsert(session, claim, seen.oldRow()));
     }
 
     @SuppressWarnings("try") // the resource is only there to be closed
     private Optional<Acquisition> takeOverOrInsert(
-            Session session, Claim claim, Optional<OldRow> row, SnapshotRule rule) throws SQLException {
+            Session session, Claim claim, Optional<OldRow> row) throws SQLException {
         if (row.isEmpty()) {
             return statements.insertRetired(session, claim);
         }
-        try (Undo setting = statements.allowNewerRows(session)) {
-            return statements.takeOver(session, claim, row.get(), rule);
+        try (Undo setting = hasSnapshots() ? statements.allowNewerRows(session) : Undo.NOTHING) {
+            return statements.takeOver(session, claim, row.get());
         }
+    }
+
+    private boolean hasSnapshots() {
+        return !(store.isolationOfPool() instanceof Isolation.ReadCommitted);
     }
 
     private Optional<Acquisition> claim(Reservation reservation, Completion presumed, SqlStore.ClaimStep step) {

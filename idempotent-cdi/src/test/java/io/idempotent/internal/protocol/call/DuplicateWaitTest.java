@@ -130,6 +130,18 @@ class DuplicateWaitTest extends WaitingFixture {
         assertThat(claims).as("the first call's").hasValue(1);
     }
 
+    /** The reply "in progress" may come from Redis, so the database has not yet noted that this node waits. */
+    @ParameterizedTest
+    @CsvSource({"PT1M, 1", "PT1H, 0"})
+    void duplicateWithAShortRetention_readsTheDatabaseBeforeItWaits(String retention, int reads) {
+        node.declaring("retention", retention);
+        holdOnOtherNode();
+
+        start(Way.WITHOUT_TRANSACTION);
+
+        assertThat(database.reads).hasSize(reads);
+    }
+
     @Test
     void defaultWaitOfAHeaderKey_doesNotApplyInsideATransaction() {
         Call plain = node.call(1);

@@ -5,6 +5,8 @@ package io.idempotent.internal.protocol.call;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 import io.idempotent.KeyReusedException;
@@ -93,6 +95,22 @@ class WatchedWaitTest extends WaitingFixture {
         assertThat(start(Way.APART).outcome()).isInstanceOf(OperationInProgressException.class);
 
         assertThat(store.reservations).as("the holder's").hasSize(1);
+    }
+
+    /** The call's read fails while it stands in line. Another one would keep its connection from the holder for longer. */
+    @Test
+    void callThatHasGivenUpInLine_doesNotReadAgain() {
+        declareLock();
+        hold(Way.WITHOUT_TRANSACTION, LIMIT);
+        AtomicInteger reads = new AtomicInteger();
+        node.backgroundExecutor = read -> {
+            reads.incrementAndGet();
+            throw new RejectedExecutionException("The read fails as planned");
+        };
+
+        assertThat(start(Way.APART).outcome()).isInstanceOf(OperationInProgressException.class);
+
+        assertThat(reads).hasValue(1);
     }
 
     @Test

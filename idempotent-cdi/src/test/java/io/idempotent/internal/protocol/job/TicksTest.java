@@ -21,6 +21,7 @@ import io.idempotent.internal.protocol.attempt.Renewals;
 import io.idempotent.internal.protocol.call.CallDriver;
 import io.idempotent.internal.protocol.call.Drivers;
 import io.idempotent.internal.protocol.call.ManualTicker;
+import io.idempotent.internal.protocol.call.StagedPools;
 import io.idempotent.internal.protocol.call.TestOperations;
 import io.idempotent.internal.protocol.call.Waiters;
 import io.idempotent.internal.protocol.operation.Call;
@@ -173,7 +174,8 @@ class TicksTest {
                     Runnable::run,
                     ticker,
                     EventPublisher.NONE,
-                    Optional::empty);
+                    Optional::empty,
+            new StagedPools());
         }
 
         /** Returns the firings that succeeded. During each run, the same timer fires on one more node. */

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.testing.OnDatabases;
 import org.junit.jupiter.api.Test;
@@ -21,8 +20,7 @@ class BatchClaimTest extends AbstractSqlTest {
                         IntStream.of(keys)
                                 .mapToObj(key -> reservation(digest(key)))
                                 .toList(),
-                        keep("done"),
-                        SnapshotRule.STRICTEST)
+                        keep("done"))
                 .stream()
                 .<Class<?>>map(Object::getClass)
                 .toList();
@@ -56,8 +54,7 @@ class BatchClaimTest extends AbstractSqlTest {
         server().inTransaction(() -> assertThat(new SqlStore(unmigrated)
                         .claimAll(
                                 List.of(reservation(digest(31)), reservation(digest(32))),
-                                keep("done"),
-                                SnapshotRule.STRICTEST))
+                                keep("done")))
                 .<Class<?>>map(Object::getClass)
                 .containsExactly(Acquisition.Succeeded.class, Acquisition.Acquired.class));
     }

@@ -3,10 +3,8 @@
 package io.idempotent.internal.store.sql;
 
 import java.time.Duration;
-import java.util.Optional;
 
 import io.idempotent.internal.protocol.store.InPlaceClaims;
-import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.internal.store.sql.Row.FencingToken;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Completion;
@@ -23,7 +21,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What a node knows of a lock's row decides how it claims that lock. An empty reply asks for a second connection. */
+/**
+ * What a node knows of a lock's row decides how it claims that lock. The pool has the level REPEATABLE READ, at which a
+ * claim leaves some rows to a second connection.
+ */
 @OnDatabases(TestDatabase.MARIADB)
 class InPlaceClaimsTest extends AbstractSqlTest {
     private Digest digest;
@@ -37,12 +38,12 @@ class InPlaceClaimsTest extends AbstractSqlTest {
         return store.watch().inPlaceClaims().orElseThrow();
     }
 
-    private Optional<Acquisition> claimAndCommit(Duration retention) throws Exception {
+    private Acquisition claimAndCommit(Duration retention) throws Exception {
         Reservation usual = reservation(digest);
         Reservation lock =
                 new Reservation(digest, usual.fingerprint(), usual.owner(), usual.lease(), retention, usual.origin());
         server().userTransaction().begin();
-        Optional<Acquisition> reply = claims().claimLock(lock, SnapshotRule.REJECT);
+        Acquisition reply = claims().claimLock(lock);
         server().userTransaction().commit();
         store.committed(lock.hold(), Completion.FREE);
         return reply;
@@ -59,20 +60,30 @@ class InPlaceClaimsTest extends AbstractSqlTest {
                 .isGreaterThan(FencingToken.of(earlier).row());
     }
 
+    /** Only the claim of a remembered row gets past the missing mark of retirement. */
     @ParameterizedTest
     @CsvSource({"PT1H, true", "PT0.001S, false"})
     void knownRow_isUsedOnlyDuringItsRetention(Duration retention, boolean isUsed) throws Exception {
-        assertThat(claimAndCommit(retention)).containsInstanceOf(Acquisition.Acquired.class);
+        assertThat(claimAndCommit(retention)).isInstanceOf(Acquisition.Acquired.class);
         Eventually.pause(Duration.ofMillis(5));
+        server().execute("UPDATE idempotency_reservation SET attempt = 1");
 
-        assertThat(claimAndCommit(retention).isPresent()).isEqualTo(isUsed);
+        assertThat(claimAndCommit(retention) instanceof Acquisition.Acquired).isEqualTo(isUsed);
     }
 
+    /** A rejected insert would lock the row's entry in the index of the digests. */
     @Test
     void keyThatThisNodeHasReserved_isNotInserted() throws Exception {
-        store.committed(acquired(digest), Completion.FREE);
-        server().execute("DELETE FROM idempotency_reservation");
+        Hold earlier = acquired(digest);
+        store.release(earlier);
+        store.committed(earlier, Completion.FREE);
+        String lockEntry = "SELECT COUNT(*) FROM idempotency_reservation WHERE digest = ? FOR UPDATE SKIP LOCKED";
 
-        assertThat(claimAndCommit(RETENTION)).isEmpty();
+        server().inTransaction(() -> {
+            assertThat(claims().claimLock(reservation(digest))).isInstanceOf(Acquisition.InProgress.class);
+            long unlocked = server().newTransaction()
+                    .call(() -> server().number(lockEntry, (Object) digest.value().toArray()));
+            assertThat(unlocked).isOne();
+        });
     }
 }

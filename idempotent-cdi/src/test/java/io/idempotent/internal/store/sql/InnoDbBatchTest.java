@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
 import io.idempotent.internal.protocol.store.KeyHint;
-import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.internal.store.sql.dialect.Dialects;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
@@ -62,8 +61,7 @@ class InnoDbBatchTest extends AbstractSqlTest {
     private static List<Class<?>> claimAll(SqlStore node, int... keys) {
         List<Acquisition> replies = node.claimAll(
                 IntStream.of(keys).mapToObj(key -> reservation(digest(key))).toList(),
-                keep("gone"),
-                SnapshotRule.STRICTEST);
+                keep("gone"));
         replies.stream()
                 .filter(Acquired.class::isInstance)
                 .forEach(reply ->
@@ -122,8 +120,7 @@ class InnoDbBatchTest extends AbstractSqlTest {
                                 Stream.generate(() -> reservation(anyDigest()))
                                         .limit(keys)
                                         .toList(),
-                                keep("gone"),
-                                SnapshotRule.STRICTEST)
+                                keep("gone"))
                         .forEach(reply -> completions.put(
                                 hold(reply),
                                 Completion.keep(anyDigest().value(), Duration.ofDays(1), Optional.empty())));
@@ -186,7 +183,7 @@ class InnoDbBatchTest extends AbstractSqlTest {
                 .toList();
 
         server().inTransaction(() -> {
-            List<Acquisition> replies = store.claimAll(calls, keep("gone"), SnapshotRule.STRICTEST);
+            List<Acquisition> replies = store.claimAll(calls, keep("gone"));
             server().execute("DO SLEEP(0.03)");
             replies.forEach(reply ->
                     store.complete(hold(reply), new Completion(keep("done").outcome(), retention, Optional.empty())));

@@ -15,7 +15,6 @@ import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
 import io.idempotent.Recovery;
 import io.idempotent.internal.protocol.store.KeyHint;
-import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.internal.store.sql.admin.SqlAdmin;
 import io.idempotent.internal.store.sql.schema.SqlBackend;
 import io.idempotent.internal.support.settings.Problem;
@@ -147,7 +146,7 @@ class PartitionsTest extends Samples {
             assertThat(store.complete(claimed, keep("done"))).isEqualTo(Transition.APPLIED);
         });
         server.inTransaction(
-                () -> assertThat(store.claimAll(List.of(reservation(digest)), keep("gone"), SnapshotRule.STRICTEST))
+                () -> assertThat(store.claimAll(List.of(reservation(digest)), keep("gone")))
                         .singleElement()
                         .isInstanceOf(Acquisition.Succeeded.class));
         server.inTransactionThatRollsBack(

@@ -2,13 +2,15 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql;
 
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.idempotent.internal.protocol.store.InPlaceClaims;
-import io.idempotent.internal.protocol.store.SnapshotRule;
+import io.idempotent.internal.protocol.store.Sighting;
 import io.idempotent.internal.store.sql.Row.FencingToken;
 import io.idempotent.internal.tx.ContainerTransactions;
+import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 import io.idempotent.testing.JtaServer;
@@ -35,7 +37,7 @@ class RowReplacementTest extends AbstractSqlTest {
                 .orElseThrow();
         other.runs(() -> {
             server().userTransaction().begin();
-            assertThat(otherNode.claimLock(reservation(digest), SnapshotRule.REJECT))
+            assertThat(otherNode.claimSighted(new Sighting.Free(Optional.empty()), reservation(digest), Completion.FREE))
                     .as("the reply to a rejected insert")
                     .isEmpty();
         });

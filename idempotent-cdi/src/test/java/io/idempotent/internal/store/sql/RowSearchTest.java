@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
-import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.internal.store.sql.admin.AdminStatement;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
@@ -128,7 +127,7 @@ class RowSearchTest extends AbstractSqlTest {
         Reservation duplicate = reservation(anyDigest());
         server().inTransactionThatRollsBack(() -> {
             for (int i = 0; i < 20; i++) {
-                store.claimAll(List.of(duplicate, reservation(anyDigest())), keep("done"), SnapshotRule.STRICTEST);
+                store.claimAll(List.of(duplicate, reservation(anyDigest())), keep("done"));
             }
             assertThat(
                             server().number(

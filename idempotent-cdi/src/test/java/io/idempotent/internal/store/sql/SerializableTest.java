@@ -13,7 +13,6 @@ import java.util.function.Function;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
 import io.idempotent.internal.protocol.store.KeyHint;
-import io.idempotent.internal.protocol.store.SnapshotRule;
 import io.idempotent.internal.store.sql.Row.FencingToken;
 import io.idempotent.internal.store.sql.dialect.Dialects;
 import io.idempotent.spi.Acquisition;
@@ -120,8 +119,7 @@ class SerializableTest extends AbstractSqlTest {
         completeByTurns(hold -> {
             assertThat(serializable.claimAll(
                             List.of(reservation(anyDigest()), reservation(anyDigest())),
-                            keep("done"),
-                            SnapshotRule.STRICTEST))
+                            keep("done")))
                     .hasSize(2)
                     .hasOnlyElementsOfType(Acquisition.Acquired.class);
             complete(serializable, hold);

@@ -5,10 +5,11 @@ package io.idempotent.it.locks;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.IntStream;
+import io.idempotent.InvalidOperationException;
 
-import io.idempotent.TransactionLostException;
 import io.idempotent.it.locks.app.Caller;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.ServerProcess;
@@ -47,7 +48,11 @@ final class LockRecipes {
             List.of(READS_FOR_UPDATE),
             List.of(JOINED, OWN_TRANSACTION),
             List.of(OWN_TRANSACTION, JOINED),
+            List.of(READS_FIRST, OWN_TRANSACTION),
             List.of(OWN_TRANSACTION, RECEIPT_IN_EJB));
+
+    private static final List<Caller> AT_ANY_LEVEL =
+            List.of(EJB_METHOD, OWN_TRANSACTION, READS_FOR_UPDATE, UNCHECKED_IN_OWN_TRANSACTION);
 
     private final LockTraffic traffic;
     private final List<Http> nodes;
@@ -64,36 +69,36 @@ final class LockRecipes {
         this.last = nodes.get(nodes.size() - 1);
     }
 
+    /** At this level, only a lock without a caller's transaction runs, or one that suppresses the rule. */
     List<DynamicTest> casesAtRepeatableRead() {
         List<DynamicTest> cases = new ArrayList<>();
         // This case also loads the classes, so that the later ones spend no part of their wait on that.
-        cases.add(checked("a lone caller gets a new and a used key", this::runAlone));
-        // The library logs this message once a minute, so no other rejection comes before this case.
-        cases.add(checked("a rejection is explained in the log", this::rejectAndLog));
-        // A gap lock covers more of a small table, so this case comes early.
-        cases.add(checked("new keys run beside a used key that is held", this::runBesideAHeldKey));
-        for (List<Caller> callers : RIVALS) {
-            cases.add(checked(callers + " take turns on a new key", () -> takeTurns(callers, traffic.newArticle())));
-            cases.add(checked(
-                    callers + " take turns on a used key", () -> takeTurns(callers, usedArticle(callers.get(0)))));
-        }
-        cases.add(checked("two articles are locked without the check", () -> takeTurnsOnTwo(READS_FOR_UPDATE)));
-        for (Caller holder : List.of(JOINED, OWN_TRANSACTION)) {
-            String behind = " behind " + holder;
-            cases.add(checked("a second lock after a known key waits" + behind, () -> waitAfterAKnownKey(holder)));
-            cases.add(checked("a second lock runs or is retried" + behind, () -> runOrRetryAtSecondLock(holder)));
-            cases.add(checked("a batch's second item waits" + behind, () -> waitForLastLock(holder, BATCH, 2)));
-            cases.add(checked(
-                    "a lock after a read is rejected" + behind, () -> rejectAtLastLock(holder, READS_FIRST, 1)));
-            cases.add(checked(
-                    "a second lock after a write is rejected" + behind,
-                    () -> rejectAtLastLock(holder, WRITES_FIRST, 2)));
-            cases.add(checked("a third lock is rejected" + behind, () -> rejectAtLastLock(holder, LOCKS_FIRST, 3)));
-        }
+        cases.add(checked("a lone caller gets a new and a used key", () -> runAlone(AT_ANY_LEVEL)));
+        cases.add(checked("a free lock in a caller's transaction is rejected", this::rejectAndLog));
+        addRivals(cases, RIVALS.stream().filter(AT_ANY_LEVEL::containsAll).toList());
+        cases.add(checked("two articles are locked without the rule", () -> takeTurnsOnTwo(READS_FOR_UPDATE)));
         for (Caller holder : List.of(READS_FOR_UPDATE, UNCHECKED_IN_OWN_TRANSACTION)) {
             cases.add(checked(
-                    "a third lock without the check waits behind " + holder,
+                    "a third lock without the rule waits behind " + holder,
                     () -> waitForLastLock(holder, READS_FOR_UPDATE, 3)));
+        }
+        return cases;
+    }
+
+    /** At this level, it does not matter what a transaction has done before it asks for a lock. */
+    List<DynamicTest> casesAtReadCommitted() {
+        List<DynamicTest> cases = new ArrayList<>();
+        cases.add(checked("a lone caller gets a new and a used key", () -> runAlone(List.of(Caller.values()))));
+        // A gap lock covers more of a small table, so this case comes early.
+        cases.add(checked("new keys run beside a used key that is held", this::runBesideAHeldKey));
+        addRivals(cases, RIVALS);
+        cases.add(checked("two articles are locked", () -> takeTurnsOnTwo(LOCKS_FIRST)));
+        for (Caller holder : List.of(JOINED, OWN_TRANSACTION)) {
+            String behind = " waits behind " + holder;
+            cases.add(checked("a lock after a read" + behind, () -> waitForLastLock(holder, READS_FIRST, 1)));
+            cases.add(checked("a second lock after a write" + behind, () -> waitForLastLock(holder, WRITES_FIRST, 2)));
+            cases.add(checked("a third lock" + behind, () -> waitForLastLock(holder, LOCKS_FIRST, 3)));
+            cases.add(checked("a batch's second item" + behind, () -> waitForLastLock(holder, BATCH, 2)));
         }
         cases.add(checked("a retried delivery is replayed without the lock", this::replayBesideAHeldKey));
         cases.add(checked("a caller waits and runs after its pool was full", this::waitAfterAFullPool));
@@ -106,21 +111,12 @@ final class LockRecipes {
         return cases;
     }
 
-    /** At this level, it does not matter what a transaction has done before it asks for a lock. */
-    List<DynamicTest> casesAtReadCommitted() {
-        List<DynamicTest> cases = new ArrayList<>();
-        cases.add(checked("a lone caller gets a new and a used key", this::runAlone));
-        cases.add(checked(
-                "mixed callers take turns",
-                () -> takeTurns(List.of(READS_FIRST, OWN_TRANSACTION), usedArticle(JOINED))));
-        cases.add(checked("two articles are locked", () -> takeTurnsOnTwo(LOCKS_FIRST)));
-        for (Caller holder : List.of(JOINED, OWN_TRANSACTION)) {
-            String behind = " waits behind " + holder;
-            cases.add(checked("a lock after a read" + behind, () -> waitForLastLock(holder, READS_FIRST, 1)));
-            cases.add(checked("a second lock after a write" + behind, () -> waitForLastLock(holder, WRITES_FIRST, 2)));
-            cases.add(checked("a third lock" + behind, () -> waitForLastLock(holder, LOCKS_FIRST, 3)));
+    private void addRivals(List<DynamicTest> cases, List<List<Caller>> rivals) {
+        for (List<Caller> callers : rivals) {
+            cases.add(checked(callers + " take turns on a new key", () -> takeTurns(callers, traffic.newArticle())));
+            cases.add(checked(
+                    callers + " take turns on a used key", () -> takeTurns(callers, usedArticle(callers.get(0)))));
         }
-        return cases;
     }
 
     private DynamicTest checked(String name, Executable calls) {
@@ -131,8 +127,8 @@ final class LockRecipes {
         });
     }
 
-    private void runAlone() throws SQLException {
-        for (Caller caller : Caller.values()) {
+    private void runAlone(List<Caller> callers) throws SQLException {
+        for (Caller caller : callers) {
             String article = usedArticle(caller);
             traffic.run(StockCall.of(last, caller, article));
         }
@@ -170,33 +166,20 @@ final class LockRecipes {
                 StockCall.of(first, holder.caller(), rice));
     }
 
-    private void waitAfterAKnownKey(Caller holder) throws SQLException {
-        StockCall call = callOfUsedArticles(last, LOCKS_FIRST, 2);
-        traffic.run(StockCall.of(last, JOINED, call.articles().get(0)));
-        assertThat(queueAtLastLock(holder, call)).isEqualTo(RETURNED);
-    }
-
-    /** A node that does not know the first key tries an insert, after which the check of that lock begins a snapshot. */
-    private void runOrRetryAtSecondLock(Caller holder) throws SQLException {
-        StockCall call = callOfUsedArticles(last, LOCKS_FIRST, 2);
-        String response = queueAtLastLock(holder, call);
-        if (!response.equals(RETURNED)) {
-            retryAfterRejection(call, response);
-        }
-    }
-
     private void waitForLastLock(Caller holder, Caller caller, int locks) throws SQLException {
         assertThat(queueAtLastLock(holder, callOfUsedArticles(last, caller, locks)))
                 .isEqualTo(RETURNED);
     }
 
-    private void rejectAtLastLock(Caller holder, Caller caller, int locks) throws SQLException {
-        StockCall call = callOfUsedArticles(last, caller, locks);
-        retryAfterRejection(call, queueAtLastLock(holder, call));
-    }
-
     private void rejectAndLog() throws SQLException {
-        rejectAtLastLock(JOINED, READS_FIRST, 1);
+        for (Caller caller : EnumSet.complementOf(EnumSet.copyOf(AT_ANY_LEVEL))) {
+            assertThat(traffic.rush(List.of(StockCall.of(last, caller, traffic.newArticle()))))
+                    .as("%s", caller)
+                    .singleElement()
+                    .asString()
+                    .startsWith(InvalidOperationException.class.getName())
+                    .contains("IDEMPOTENT-735");
+        }
         Eventually.holds(
                 Duration.ofSeconds(30),
                 () -> lastServer
@@ -205,7 +188,7 @@ final class LockRecipes {
                         .anyMatch(line -> line.contains("IDEMPOTENT-735") && line.contains("READ COMMITTED")));
     }
 
-    /** The call with the pool's last connection leaves the library none for its own read, which is therefore late. */
+    /** The call with the pool's last connection must get its lock without a second one. */
     private void waitAfterAFullPool() throws SQLException {
         String article = traffic.newArticle();
         traffic.run(StockCall.of(last, OWN_TRANSACTION, article));
@@ -216,14 +199,6 @@ final class LockRecipes {
 
         assertThat(queueAtLastLock(OWN_TRANSACTION, StockCall.of(last, RECEIPT, article)))
                 .isEqualTo(RETURNED);
-    }
-
-    /** The caller's snapshot has begun before the holder's commit. Its retry has a new one, and so runs. */
-    private void retryAfterRejection(StockCall call, String response) {
-        assertThat(response)
-                .startsWith(TransactionLostException.class.getName())
-                .contains("READ COMMITTED");
-        traffic.run(call);
     }
 
     private String queueAtLastLock(Caller holder, StockCall call) {

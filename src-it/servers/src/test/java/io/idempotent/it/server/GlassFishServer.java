@@ -35,7 +35,7 @@ public final class GlassFishServer extends DroppingServer {
     private static final String OWN_POOL = """
             <jdbc-resource pool-name="%1$s" jndi-name="%2$s"/>
             <jdbc-connection-pool name="%1$s" datasource-classname="%3$s" res-type="javax.sql.%4$sDataSource" steady-pool-size="0"
-                is-connection-validation-required="true" connection-validation-method="auto-commit">
+                is-connection-validation-required="true" connection-validation-method="auto-commit" %7$s>
               <property name="url" value="%5$s"/>
               <property name="user" value="%6$s"/>
               <property name="password" value="test"/>
@@ -105,7 +105,10 @@ public final class GlassFishServer extends DroppingServer {
                     pool.dataSource().getName(),
                     pool.isXa() ? "XA" : "",
                     pool.urlInXml(),
-                    pool.user());
+                    pool.user(),
+                    pool.options().contains(Pool.Option.READ_COMMITTED)
+                            ? "transaction-isolation-level=\"read-committed\""
+                            : "");
             changed = changed.replace("</resources>", definition + "</resources>")
                     .replace("</server>", "<resource-ref ref=\"" + jndiName(pool) + "\"/></server>");
         }

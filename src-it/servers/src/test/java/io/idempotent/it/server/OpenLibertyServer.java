@@ -77,12 +77,15 @@ public final class OpenLibertyServer extends DroppingServer {
 
     private String define(Pool pool) {
         String type = pool.isXa() ? "javax.sql.XADataSource" : "javax.sql.DataSource";
+        String level = pool.options().contains(Pool.Option.DEFAULT_ISOLATION)
+                ? ""
+                : "isolationLevel=\"TRANSACTION_READ_COMMITTED\"";
         return """
-                <dataSource jndiName="%s" type="%s" isolationLevel="TRANSACTION_READ_COMMITTED">
+                <dataSource jndiName="%s" type="%s" %5$s>
                   <jdbcDriver libraryRef="global" %2$s="%s"/>
                   <properties URL="%s"/>
                 </dataSource>
-                """.formatted(jndiName(pool), type, pool.dataSource().getName(), pool.urlInXml());
+                """.formatted(jndiName(pool), type, pool.dataSource().getName(), pool.urlInXml(), level);
     }
 
     private String libraries() {

@@ -26,8 +26,10 @@ public record Pool(String name, String url, boolean isXa, boolean isOfServer, Se
     public enum Option {
         /** The pool replaces its connections after a restart of the database. Only Payara's pools have this option. */
         VALIDATION,
-        /** The pool has the setting that the manual shows for Payara and WildFly. */
-        READ_COMMITTED
+        /** The pool has the setting that the manual shows for its server. */
+        READ_COMMITTED,
+        /** The pool has no isolation level. Only on Open Liberty does a pool otherwise get READ COMMITTED. */
+        DEFAULT_ISOLATION
     }
 
     public Pool(String name, String url, boolean isXa, boolean isOfServer) {

@@ -29,7 +29,8 @@ final class Checker {
         OVERLAP,
         LOST_UPDATE,
         NEVER_ENDED,
-        KEPT_FROM_A_FREE_LOCK
+        KEPT_FROM_A_FREE_LOCK,
+        LOCK_REJECTED_FOR_A_SNAPSHOT
     }
 
     /** A fault, with the journal's entries and the tries that show it. */
@@ -62,6 +63,7 @@ final class Checker {
                         checker.checkArticle(article, total, byArticle.getOrDefault(article, List.of())));
         group(tables.journal(), Entry::receipt).values().forEach(checker::checkReceipt);
         deliveries.forEach(checker::checkEnd);
+        checker.tries.forEach(checker::checkSnapshot);
         if (!hasCrashed) {
             checker.tries.forEach(checker::checkRejection);
         }
@@ -145,7 +147,13 @@ final class Checker {
         }
     }
 
-    /** A taken lock and a stale snapshot both need another try that has wanted the same lock meanwhile. */
+    private void checkSnapshot(Try one) {
+        if (one.body().contains("IDEMPOTENT-735") || one.body().contains("has held this lock since")) {
+            report(Fault.LOCK_REJECTED_FOR_A_SNAPSHOT, List.of(one), List.of());
+        }
+    }
+
+    /** A call may be turned away only if another try has wanted the same lock meanwhile. */
     private void checkRejection(Try rejected) {
         if (rejected.isTurnedAway() && tries.stream().noneMatch(other -> isRival(other, rejected))) {
             List<Try> earlier = tries.stream()

@@ -58,6 +58,12 @@ class CheckerTest {
                 .containsExactly(Fault.KEPT_FROM_A_FREE_LOCK);
     }
 
+    @Test
+    void lock_mustNotBeRejectedForItsSnapshot() {
+        assertThat(check(List.of(), send("first", 10, 20, 400, "IDEMPOTENT-735")))
+                .contains(Fault.LOCK_REJECTED_FOR_A_SNAPSHOT);
+    }
+
     private static Try send(String key, long sentAt, long endedAt, int status, String body) {
         return new Try(new Request(Kind.REPRICE, key, List.of("tea"), false, 0), 0, sentAt, endedAt, status, body);
     }

@@ -45,7 +45,7 @@ final class Cluster implements AutoCloseable {
         }
         Pool pool = Objects.requireNonNull(databases.get(edition.database()))
                 .newPool(edition.toString())
-                .with(Pool.Option.VALIDATION);
+                .with(edition.poolOptions());
         Tables.create(pool.url());
         String datasource = nodes.get(0).provide(pool);
         nodes.get(1).provide(pool);
@@ -82,8 +82,8 @@ final class Cluster implements AutoCloseable {
                 .address(find(edition).war());
     }
 
-    boolean hasRecordsInRedis() {
-        return !redis.keys("idempotent:*").isEmpty();
+    boolean hasRecordsInRedis(Edition edition) {
+        return !redis.keys("idempotent:" + edition + ":*").isEmpty();
     }
 
     String databaseUrl(Edition edition) {

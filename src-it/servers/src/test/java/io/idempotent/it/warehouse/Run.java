@@ -72,7 +72,7 @@ final class Run {
         this.seed = seed;
         this.databaseUrl = cluster.databaseUrl(edition);
         this.name = "p" + phase.ordinal() + "s" + seed + "-";
-        this.traffic = new Traffic(name, seed, new Client(node -> cluster.address(edition, node)));
+        this.traffic = new Traffic(name, seed, edition.kinds(), new Client(node -> cluster.address(edition, node)));
         Tables.addArticles(databaseUrl, traffic.articles());
         traffic.start();
     }

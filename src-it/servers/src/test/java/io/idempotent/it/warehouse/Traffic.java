@@ -49,6 +49,7 @@ final class Traffic {
     private final AtomicInteger endedSteps = new AtomicInteger();
     private final String run;
     private final Random random;
+    private final List<Kind> kinds;
     private final Client client;
     private final long startedAt = System.nanoTime();
     private int steps;
@@ -59,7 +60,8 @@ final class Traffic {
         void make() throws InterruptedException;
     }
 
-    Traffic(String run, long seed, Client client) {
+    Traffic(String run, long seed, List<Kind> kinds, Client client) {
+        this.kinds = kinds;
         this.run = run;
         this.random = new Random(seed);
         this.client = client;
@@ -139,7 +141,7 @@ final class Traffic {
             List<String> wanted = chooseArticles(Kind.RESTOCK_AND_MAIL);
             return repeat(RUSH, () -> deliver(newRequest(Kind.RESTOCK_AND_MAIL, wanted, WORK_MILLIS), node));
         }
-        Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
+        Kind kind = kinds.get(random.nextInt(kinds.size()));
         List<String> articles = chooseArticles(kind);
         Request request = newRequest(kind, articles, WORK_MILLIS);
         Call first = deliver(request, node);
@@ -158,8 +160,8 @@ final class Traffic {
     }
 
     /**
-     * Lets a request arrive while a holder in its own transaction has the request's last lock. A stale snapshot is the
-     * hardest to detect in that order of events, which even traffic seldom has.
+     * Lets a request arrive while a holder in its own transaction has the request's last lock. A caller that reads
+     * first would lose an update in that order of events, which even traffic seldom has.
      */
     private List<Call> followSlowHolder(Request request, Call call) {
         Kind holder = switch (request.kind().lock()) {

@@ -14,7 +14,6 @@ import io.idempotent.it.warehouse.Checker.Fault;
 import io.idempotent.it.warehouse.Run.Phase;
 import io.idempotent.it.warehouse.Run.Result;
 import io.idempotent.it.warehouse.Try.Outcome;
-import io.idempotent.it.warehouse.app.Kind;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
@@ -39,7 +38,7 @@ class WarehouseIT {
     private final List<Long> seeds = read("seeds", "1").map(Long::valueOf).toList();
     private final int steps = Integer.getInteger("warehouse.seconds", 15) * Traffic.STEPS_PER_SECOND;
     private final List<Edition> editions = Stream.concat(
-                    read("mariadb", "unannotated,previous,current,redis")
+                    read("mariadb", "unannotated,previous,current,redis,volatile,redis-alone,defaults")
                             .map(build -> new Edition(TestDatabase.MARIADB, build)),
                     read("postgresql", "previous,current").map(build -> new Edition(TestDatabase.POSTGRESQL, build)))
             .filter(edition -> edition.database().isWanted())
@@ -93,9 +92,9 @@ class WarehouseIT {
                 .as("The acknowledged requests of %s", result)
                 .filteredOn(delivery -> delivery.last().isAcknowledged())
                 .map(Delivery::kind)
-                .contains(Kind.values());
-        if (edition.build().equals(Edition.REDIS)) {
-            assertThat(cluster.hasRecordsInRedis()).as("Redis is in use").isTrue();
+                .containsAll(edition.kinds());
+        if (edition.usesRedis()) {
+            assertThat(cluster.hasRecordsInRedis(edition)).as("Redis is in use").isTrue();
         }
     }
 

@@ -57,7 +57,7 @@ final class MySqlClaim extends InnoDbClaim {
     }
 
     @Override
-    boolean sendInsert() throws SQLException {
+    boolean insertRow() throws SQLException {
         long sentAt = System.nanoTime();
         ClaimedRow.remember(session, claim, insertUnderTemporaryDigest(SET_DIGEST), sentAt);
         return true;

@@ -380,9 +380,4 @@ final class PortableDialect extends StandardDialect {
             return found.next();
         }
     }
-
-    @Override
-    public Optional<Sql> lockTest() {
-        return Optional.empty();
-    }
 }

@@ -9,7 +9,7 @@ import javax.sql.DataSource;
 import io.idempotent.internal.support.settings.ServerLookup;
 
 /** Resolves the value of {@code idempotent.datasource}. */
-final class DataSourceLookup {
+public final class DataSourceLookup {
     private static final Pattern OF_APPLICATION = Pattern.compile("java:(app|module|comp/env)/");
 
     private DataSourceLookup() {}
@@ -26,7 +26,7 @@ final class DataSourceLookup {
     }
 
     /** Returns whether a name belongs to a JNDI resource, and not to a bean. */
-    static boolean isJndiName(String name) {
+    public static boolean isJndiName(String name) {
         return name.startsWith("java:") || name.contains("/");
     }
 

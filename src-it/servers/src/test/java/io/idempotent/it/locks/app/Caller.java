@@ -24,7 +24,7 @@ public enum Caller {
     WRITES_FIRST,
     /** An EJB reads a row, locks all articles, and then does the work. */
     READS_FIRST,
-    /** An EJB reads a row, takes locks whose check of the snapshot is suppressed, and reads with {@code FOR UPDATE}. */
+    /** An EJB reads a row, takes locks that suppress the need for READ COMMITTED, and reads with {@code FOR UPDATE}. */
     READS_FOR_UPDATE,
     /** The request takes that unchecked lock outside a transaction. */
     UNCHECKED_IN_OWN_TRANSACTION

@@ -9,7 +9,7 @@ import io.idempotent.Idempotent;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
 
-/** A lock like {@code ArticleLock}, for which the application suppresses the check of the caller's snapshot. */
+/** A lock like {@code ArticleLock}, for which the application suppresses the need for READ COMMITTED. */
 @ApplicationScoped
 public class UncheckedLock {
     @Transactional

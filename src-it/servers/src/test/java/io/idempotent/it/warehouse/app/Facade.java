@@ -17,7 +17,7 @@ public class Facade {
         return booking.get();
     }
 
-    /** On MySQL and MariaDB, the read begins the transaction's snapshot. */
+    /** At REPEATABLE READ, the read begins the transaction's snapshot. */
     public String readAndCall(String article, Supplier<String> booking) {
         stock.readTotal(article);
         return booking.get();

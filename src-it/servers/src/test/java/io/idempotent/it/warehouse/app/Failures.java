@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
+import io.idempotent.InvalidOperationException;
 
 import io.idempotent.TransactionLostException;
 
@@ -27,6 +28,15 @@ public final class Failures {
                     .header("Retry-After", 1)
                     .entity(TRANSACTION_LOST + ": " + lost.getMessage())
                     .build();
+        }
+    }
+
+    /** A retry cannot help a lock that is rejected for its isolation level, so the client must give up at once. */
+    @Provider
+    public static class OfInvalidOperation implements ExceptionMapper<InvalidOperationException> {
+        @Override
+        public Response toResponse(InvalidOperationException invalid) {
+            return Response.status(400).entity(invalid.getMessage()).build();
         }
     }
 

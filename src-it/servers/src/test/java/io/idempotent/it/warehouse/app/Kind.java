@@ -28,10 +28,14 @@ public enum Kind {
     REPRICE,
     /** An EJB makes the same call. */
     REPRICE_IN_EJB,
+    /** An EJB reads the price, and then makes that call. */
+    REPRICE_AFTER_READ,
     /** The caller has no transaction, and is rejected if the lock of its shelf is taken. */
     RECOUNT,
     /** An EJB makes the same call. */
-    RECOUNT_IN_EJB;
+    RECOUNT_IN_EJB,
+    /** An EJB reads the shelf, and then makes that call. */
+    RECOUNT_AFTER_READ;
 
     /** The three operations of {@link Locks} that protect rows of the stock. Each has its own rows. */
     public enum Lock {
@@ -42,8 +46,8 @@ public enum Kind {
 
     public Lock lock() {
         return switch (this) {
-            case REPRICE, REPRICE_IN_EJB -> Lock.PRICE;
-            case RECOUNT, RECOUNT_IN_EJB -> Lock.SHELF;
+            case REPRICE, REPRICE_IN_EJB, REPRICE_AFTER_READ -> Lock.PRICE;
+            case RECOUNT, RECOUNT_IN_EJB, RECOUNT_AFTER_READ -> Lock.SHELF;
             default -> Lock.ARTICLE;
         };
     }

@@ -24,7 +24,8 @@ public class Locks {
         work.run();
     }
 
-    @Transactional
+    /** The edition for the default isolation level replaces the transaction type here and in {@link #onShelf}. */
+    @Transactional(Transactional.TxType.REQUIRED)
     @Idempotent(
             name = "price-lock",
             key = "#{price}",
@@ -35,7 +36,7 @@ public class Locks {
         work.run();
     }
 
-    @Transactional
+    @Transactional(Transactional.TxType.REQUIRED)
     @Idempotent(name = "shelf-lock", key = "#{shelf}", whenSucceeded = WhenSucceeded.RUN_AGAIN, retention = "2s")
     public void onShelf(String shelf, Runnable work) {
         work.run();

@@ -12,6 +12,7 @@ import javax.sql.DataSource;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
+import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
 
 /** Reads a total and then writes it, so it loses updates unless a lock protects it. Each change gets a journal row. */
@@ -19,6 +20,11 @@ import jakarta.persistence.PersistenceContext;
 public class Stock {
     /** The WAR's {@code web.xml} links this name to a pool. */
     public static final String DATASOURCE = "jdbc/warehouse";
+
+    /** The edition for the default isolation level replaces this value, and so reads articles with a lock. */
+    private static final boolean LOCKS_ARTICLE_ROWS = false;
+
+    private static final String READ = "SELECT total FROM stock WHERE article = ?";
 
     @Resource(name = DATASOURCE)
     DataSource database;
@@ -51,21 +57,29 @@ public class Stock {
 
     private int addWithJpa(String name, Duration work) {
         Article article = entities.find(Article.class, name);
-        entities.refresh(article);
+        entities.refresh(article, locksRow(name) ? LockModeType.PESSIMISTIC_WRITE : LockModeType.NONE);
         pause(work);
         return article.addOne();
     }
 
     private int addWithJdbc(String article, Duration work) {
-        int total = readTotal(article) + 1;
+        int total = query(locksRow(article) ? READ + " FOR UPDATE" : READ, article) + 1;
         pause(work);
         update("UPDATE stock SET total = ? WHERE article = ?", total, article);
         return total;
     }
 
+    private static boolean locksRow(String article) {
+        return article.contains(Kind.Lock.ARTICLE.name()) && LOCKS_ARTICLE_ROWS;
+    }
+
     public int readTotal(String article) {
+        return query(READ, article);
+    }
+
+    private int query(String sql, String article) {
         try (Connection connection = database.getConnection();
-                PreparedStatement query = connection.prepareStatement("SELECT total FROM stock WHERE article = ?")) {
+                PreparedStatement query = connection.prepareStatement(sql)) {
             query.setString(1, article);
             try (ResultSet row = query.executeQuery()) {
                 row.next();

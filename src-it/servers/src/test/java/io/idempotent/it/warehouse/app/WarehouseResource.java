@@ -102,8 +102,10 @@ public class WarehouseResource {
             case JOB -> bookings.runJob(slip);
             case REPRICE -> bookings.reprice(slip);
             case REPRICE_IN_EJB -> facade.call(() -> bookings.reprice(slip));
+            case REPRICE_AFTER_READ -> facade.readAndCall(slip.article(), () -> bookings.reprice(slip));
             case RECOUNT -> bookings.recount(slip);
             case RECOUNT_IN_EJB -> facade.call(() -> bookings.recount(slip));
+            case RECOUNT_AFTER_READ -> facade.readAndCall(slip.article(), () -> bookings.recount(slip));
             case TRANSFER, ORDER -> throw new IllegalArgumentException(kind + " has its own resource method");
         };
     }
