@@ -27,10 +27,13 @@ public record CallResult<V extends @Nullable Object>(Status status, V value, Opt
         /**
          * The callback did not run, because another call with the same key is still running. That call can still fail,
          * so do not acknowledge the message that you are processing.
+         *
+         * <p>A batch item also has this status if it has rolled back because of another call: it has met a taken lock, a
+         * deadlock or a lock timeout. Deliver it again.
          */
         IN_PROGRESS,
         /**
-         * The batch item failed, and its transaction has rolled back. A call outside a batch throws its exception
+         * The batch item failed by its own fault, and its transaction has rolled back. A call outside a batch throws its exception
          * instead of returning this status.
          */
         FAILED

@@ -83,6 +83,10 @@ public interface IdempotentOperation<T> {
      * even if they have the same key. The exception is a key whose transaction timed out during the callback. That key
      * does not run again, because some connection pools commit the writes that follow a timeout.
      *
+     * <p>An item that loses to another call is {@link CallResult.Status#IN_PROGRESS}, and must be delivered again: a
+     * nested call has found its key taken or has lost the transaction, or the database has reported a deadlock or a lock
+     * timeout. After an SQL error that may be a lost connection, the item runs once more before it fails.
+     *
      * <p>If a key occurs twice in one batch, the second item is {@link CallResult.Status#REPLAYED}, or
      * {@link CallResult.Status#FAILED} if its payload differs.
      *

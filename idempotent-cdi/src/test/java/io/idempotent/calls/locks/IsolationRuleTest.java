@@ -216,7 +216,8 @@ class IsolationRuleTest {
         lock.runBatch(List.of("a", "b", "c", TEA), lock::key, item -> work.call());
 
         assertThat(reserved).hasValue(level == READ_COMMITTED ? 0 : 5);
-        lock.runBatch(List.of(TEA, TEA), lock::key, item -> work.call());
+        IdempotentOperation<Void> waiting = lock("waiting").whenInProgress(WhenInProgress.WAIT).build();
+        waiting.runBatch(List.of(TEA, TEA), waiting::key, item -> work.call());
         assertThat(stock.readTotal(TEA)).isEqualTo(7);
     }
 

@@ -129,7 +129,8 @@ class LockEndTest {
     @ValueSource(booleans = {false, true})
     void isOwner_isFalseOnceTheLockIsReleased(boolean isJoined) throws Exception {
         List<Boolean> seen = new CopyOnWriteArrayList<>();
-        Callable<IdempotencyContext> call = () -> stock.await(cluster.newArticle(), () -> {
+        String article = cluster.newArticle();
+        Callable<IdempotencyContext> call = () -> stock.await(article, () -> {
             IdempotencyContext context = stock.captureContext();
             seen.add(context.isOwner());
             stock.runAfterCommit(() -> seen.add(context.isOwner()));

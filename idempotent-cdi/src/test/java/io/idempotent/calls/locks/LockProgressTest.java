@@ -142,10 +142,11 @@ class LockProgressTest {
                 stock -> stock.await(article, () -> {
                     assertThat(inside.incrementAndGet()).as("callers inside").isOne();
                     boolean locksRead = cluster.hasSnapshots() && race.joined() != Joined.NONE;
-                    int total = (locksRead ? stock.readTotalForUpdate(article) : stock.readTotal(article)) + 1;
+                    int seen = stock.readTotal(article);
                     LockSupport.parkNanos(WORK.toNanos());
-                    // A conflict in the update can make the database roll back, and so release the lock at once.
+                    // A conflict in the next statements can make the database roll back, and so release the lock at once.
                     inside.decrementAndGet();
+                    int total = (locksRead ? stock.readTotalForUpdate(article) : seen) + 1;
                     stock.setTotal(article, total);
                     return total;
                 }));
@@ -376,7 +377,7 @@ class LockProgressTest {
     /** Outside InnoDB, even the try to take the lock begins a snapshot. A node tries only if none of its calls has it. */
     private boolean mayLockBeStale(Race race) {
         boolean abortsForSnapshot = cluster.isInnoDb()
-                ? setup == Cluster.Setup.SNAPSHOT_ISOLATION && race.joined() != Joined.NONE
+                ? setup == Cluster.Setup.SNAPSHOT_ISOLATION && race.before() == Before.READ
                 : race.before() != Before.NOTHING || race.nodes() > 1;
         return cluster.hasSnapshots() && abortsForSnapshot;
     }

@@ -4,7 +4,6 @@ package io.idempotent.internal.protocol.call;
 
 import java.util.Optional;
 
-import io.idempotent.internal.protocol.attempt.GuardedTransaction;
 import io.idempotent.internal.protocol.call.CallDriver.Caller;
 import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.protocol.operation.Operation;
@@ -12,6 +11,7 @@ import io.idempotent.internal.protocol.store.DatabaseStore;
 import io.idempotent.internal.protocol.store.Isolation;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Warnings;
+import io.idempotent.spi.Acquisition;
 
 /**
  * Ensures that the work of a lock sees what the previous holder has written. Above READ COMMITTED, a transaction reads
@@ -37,7 +37,8 @@ final class IsolationRule {
         Warnings warnings = operation.warnings();
         if (ofPool instanceof Isolation.Higher higher) {
             // The caller may have lowered the level of its own connection.
-            rejectIfHigher(call, readConnection(call).orElse(higher));
+            Isolation ofConnection = readConnection(call);
+            rejectIfHigher(call, ofConnection instanceof Isolation.ReadCommitted ? ofConnection : higher);
         } else if (!(ofPool instanceof Isolation.ReadCommitted)
                 && !warnings.isSuppressed(Message.LOCK_WITH_UNKNOWN_ISOLATION)) {
             if (ofPool instanceof Isolation.Unreachable unreachable) {
@@ -52,11 +53,19 @@ final class IsolationRule {
         }
     }
 
-    /** Rejects a lock that is about to claim its key, if its connection has a higher level than its pool. */
-    void requireOfConnection(Call call) {
-        if (appliesTo(call) && hasPoolAtReadCommitted(call)) {
-            readConnection(call).ifPresent(level -> rejectIfHigher(call, level));
+    /**
+     * Rejects a lock that is about to claim its key, if its connection has a higher level than its pool. Returns the reply
+     * for that claim if the transaction gets no connection.
+     */
+    Optional<Acquisition> requireOfConnection(Call call) {
+        if (!appliesTo(call) || !hasPoolAtReadCommitted(call)) {
+            return Optional.empty();
         }
+        Isolation level = readConnection(call);
+        rejectIfHigher(call, level);
+        return level instanceof Isolation.Unreachable unreachable
+                ? Optional.of(Acquisition.unavailable(unreachable.cause()))
+                : Optional.empty();
     }
 
     /**
@@ -73,7 +82,7 @@ final class IsolationRule {
     /** Returns whether a batch may claim all its keys at once. Otherwise this rule decides on each item. */
     boolean allowsJointClaim(Call call) {
         return !appliesTo(call)
-                || (hasPoolAtReadCommitted(call) && readConnection(call).equals(Optional.of(Isolation.READ_COMMITTED)));
+                || (hasPoolAtReadCommitted(call) && readConnection(call) instanceof Isolation.ReadCommitted);
     }
 
     private static boolean hasPoolAtReadCommitted(Call call) {
@@ -94,10 +103,11 @@ final class IsolationRule {
                 .orElseGet(pools::isolation);
     }
 
-    /** Returns empty for a store without a database, whose lock must not add a connection to the transaction. */
-    private static Optional<Isolation> readConnection(Call call) {
+    /** A store without a database leaves the level unknown, because it must not add a connection to the transaction. */
+    private static Isolation readConnection(Call call) {
         return DatabaseStore.ifOpen(call.operation().store())
-                .map(database -> GuardedTransaction.checked(call, database::isolationOfTransaction));
+                .map(DatabaseStore::isolationOfTransaction)
+                .orElse(Isolation.UNKNOWN);
     }
 
     private void rejectIfHigher(Call call, Isolation isolation) {

@@ -50,8 +50,6 @@ public interface DatabaseStore extends IdempotencyStore {
     /**
      * Returns the isolation level of the calling thread's transaction. To save a round trip, this is the pool's level
      * if that is READ COMMITTED, and the driver would have to ask the database.
-     *
-     * @throws IllegalStateException if the database fails
      */
     Isolation isolationOfTransaction();
 

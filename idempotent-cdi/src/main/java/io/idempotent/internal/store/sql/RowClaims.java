@@ -30,6 +30,9 @@ public interface RowClaims {
      */
     boolean reinstate(Session session, Row row) throws SQLException;
 
+    /** Returns whether the database rolls a transaction back that locks a row which has changed since its snapshot. */
+    boolean rejectsNewerRows(Session session) throws SQLException;
+
     /** Lets the caller's transaction lock a row that has changed since its snapshot, until the result is closed. */
     Undo allowNewerRows(Session session) throws SQLException;
 

@@ -21,7 +21,7 @@ public final class SqlFailures {
     private static final Pattern CONFLICT_STATES = Pattern.compile("40(?!002).*|55P03|HYT00");
 
     /** The error codes of a lock timeout, a busy lock and a changed row, for which the SQLState can be the general one. */
-    private static final Set<Integer> INNODB_CONFLICTS = Set.of(1205, 3572, 1020);
+    private static final Set<Integer> CONFLICT_CODES = Set.of(1205, 3572, 1020);
 
     /** The SQLStates that blame a statement: for its data, a constraint, its syntax, or an error that a trigger raised. */
     private static final Pattern STATEMENT_STATES = Pattern.compile("(2[1237]|4[245]|P0).*|25P02");
@@ -45,7 +45,7 @@ public final class SqlFailures {
         return RedactedSqlError.states(failure).stream().anyMatch(CONFLICT_STATES.asMatchPredicate())
                 || RedactedSqlError.databaseErrors(failure).stream()
                         .anyMatch(error -> "HY000".equals(error.getSQLState())
-                                && INNODB_CONFLICTS.contains(error.getErrorCode()));
+                                && CONFLICT_CODES.contains(error.getErrorCode()));
     }
 
     /** Returns whether a step has failed only because an earlier error had aborted its transaction. */

@@ -121,12 +121,12 @@ final class SqlInPlaceClaims implements InPlaceClaims {
 
     /**
      * Reads the row in the caller's transaction, and takes it if it is free. Above READ COMMITTED, it returns empty
-     * rather than risk a lock on the row of a running reservation.
+     * rather than risk a lock on the row of a running reservation, or begin a snapshot that would fail the work's reads.
      */
     private Optional<Acquisition> claimAfterReading(Session session, Claim claim) throws SQLException {
         Dialect dialect = store.database().dialect();
         Reservation reservation = claim.reservation();
-        if (hasSnapshots() && dialect.holdsReadLocks(session)) {
+        if (hasSnapshots() && (dialect.holdsReadLocks(session) || statements.rejectsNewerRows(session))) {
             return Optional.empty();
         }
         Row row = dialect.read(session, reservation.digest()).orElse(null);
@@ -136,7 +136,7 @@ final class SqlInPlaceClaims implements InPlaceClaims {
         if (!row.canBeTakenOver()) {
             return Optional.of(row.replyTo(reservation));
         }
-        return hasSnapshots() && needsRetirement(row) && !row.owner().equals(reservation.owner())
+        return hasSnapshots() && needsRetirement(row)
                 ? Optional.empty()
                 : takeOverOrInsert(session, claim, Optional.of(row.asOldRow()));
     }

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 
 import com.arjuna.ats.internal.jta.transaction.arjunacore.TransactionSynchronizationRegistryImple;
 import io.agroal.api.AgroalDataSource;
+import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
 import io.agroal.api.configuration.supplier.AgroalConnectionFactoryConfigurationSupplier;
 import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
 import io.agroal.narayana.NarayanaTransactionIntegration;
@@ -95,8 +96,9 @@ abstract sealed class DatabaseUnderTest implements AutoCloseable permits Postgre
         return pool(factory -> factory.jdbcUrl(url(port, database)));
     }
 
-    final AgroalDataSource poolOfSize(int connections, String database) throws SQLException {
-        return pool(connections, factory -> factory.jdbcUrl(url(port(), database)));
+    /** Returns a pool at READ COMMITTED, which a lock in its caller's transaction needs. */
+    final AgroalDataSource poolForLocks(int connections, String database) throws SQLException {
+        return pool(connections, factory -> factory.jdbcUrl(url(port(), database)).jdbcTransactionIsolation(TransactionIsolation.READ_COMMITTED));
     }
 
     static AgroalDataSource pool(UnaryOperator<AgroalConnectionFactoryConfigurationSupplier> factory)

@@ -128,7 +128,7 @@ final class LockCluster implements AutoCloseable {
     }
 
     private DataSource connect(DatabaseUnderTest server, String database) throws SQLException {
-        return closeLater(server.poolOfSize(CONNECTIONS, database));
+        return closeLater(server.poolForLocks(CONNECTIONS, database));
     }
 
     private <T extends AutoCloseable> T closeLater(T resource) {
