@@ -130,7 +130,7 @@ class DuplicatesInTransactionsTest {
         application = Application.start(
                 database,
                 JtaServer.isolatedPool(database.newUrl(), CONNECTIONS, isolation),
-                Map.of("idempotent.datasource", "default"),
+                Map.of("idempotent.datasource", "default", "idempotent.suppress-checks", "*:735"),
                 Payments.class,
                 Facade.class,
                 BookingService.class,

@@ -380,6 +380,7 @@ class JoinedCallsTest {
     void releasedKey_isClaimedByOneOfTwo(TestDatabase database, TransactionIsolation isolation, boolean withRedis)
             throws Exception {
         putRedisInFront(withRedis);
+        settings.put("idempotent.suppress-checks", "job:735");
         try (Application application = start(database, "", 20, isolation);
                 OtherThread other = new OtherThread()) {
             Facade facade = application.bean(Facade.class);

@@ -47,7 +47,12 @@ class LockLevelsIT {
 
     private static final String WEB = """
             <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
-              <resource-ref><res-ref-name>%s</res-ref-name><lookup-name>%s</lookup-name></resource-ref>
+              <resource-ref>
+                <res-ref-name>%s</res-ref-name>
+                <res-type>javax.sql.DataSource</res-type>
+                <res-auth>Container</res-auth>
+                <lookup-name>%s</lookup-name>
+              </resource-ref>
             </web-app>""";
 
     @Test
@@ -96,7 +101,7 @@ class LockLevelsIT {
 
     private static void play(ServerProcess server, String setting) throws Exception {
         try (server) {
-            String usual = server.provide(newPool("usual").with(Pool.Option.DEFAULT_ISOLATION));
+            String usual = server.provide(newPool("usual").with(Pool.Option.REPEATABLE_READ));
             String committed = server.provide(newPool("committed").with(Pool.Option.READ_COMMITTED));
             List<Deployment> wars = List.of(
                     pack("usual", usual, "idempotent.datasource=" + usual),

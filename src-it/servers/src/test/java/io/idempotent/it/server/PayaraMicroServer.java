@@ -89,7 +89,7 @@ public final class PayaraMicroServer extends ServerProcess {
                         "connection-validation-method=custom-validation",
                         "is-connection-validation-required=true");
             case READ_COMMITTED -> Stream.of("transaction-isolation-level=read-committed");
-            case DEFAULT_ISOLATION -> Stream.empty();
+            case REPEATABLE_READ -> Stream.empty();
         };
     }
 }

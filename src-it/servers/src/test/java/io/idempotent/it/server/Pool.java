@@ -28,8 +28,8 @@ public record Pool(String name, String url, boolean isXa, boolean isOfServer, Se
         VALIDATION,
         /** The pool has the setting that the manual shows for its server. */
         READ_COMMITTED,
-        /** The pool has no isolation level. Only on Open Liberty does a pool otherwise get READ COMMITTED. */
-        DEFAULT_ISOLATION
+        /** The pool has MariaDB's default level. Only Open Liberty needs a setting for that, because it has its own default. */
+        REPEATABLE_READ
     }
 
     public Pool(String name, String url, boolean isXa, boolean isOfServer) {
