@@ -93,7 +93,7 @@ class WarehouseIT {
                 .filteredOn(delivery -> delivery.last().isAcknowledged())
                 .map(Delivery::kind)
                 .containsAll(edition.kinds());
-        if (edition.usesRedis()) {
+        if (edition.hasRedisBesideDatabase()) {
             assertThat(cluster.hasRecordsInRedis(edition)).as("Redis is in use").isTrue();
         }
     }

@@ -26,7 +26,7 @@ public final class Failures {
         public Response toResponse(TransactionLostException lost) {
             return Response.status(lost.refusal().status())
                     .header("Retry-After", 1)
-                    .entity(TRANSACTION_LOST + ": " + lost.getMessage())
+                    .entity(TRANSACTION_LOST + ": " + lost.getMessage() + " Cause: " + lost.getCause())
                     .build();
         }
     }
