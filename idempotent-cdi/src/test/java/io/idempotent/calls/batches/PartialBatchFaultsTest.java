@@ -112,7 +112,8 @@ class PartialBatchFaultsTest {
         };
 
         assertThat(withFaultInLast(false, beforeLock)).containsExactly(Status.RAN, Status.FAILED);
-        assertThat(withFaultInLast(false, () -> lock.key("tea").run(caught))).containsExactly(Status.RAN, Status.FAILED);
+        assertThat(withFaultInLast(false, () -> lock.key("tea").run(caught)))
+                .containsExactly(Status.RAN, Status.FAILED);
     }
 
     @ParameterizedTest

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-
 import javax.sql.DataSource;
 
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
@@ -73,7 +72,8 @@ class IsolationRuleTest {
         Map<String, String> settings() {
             return switch (this) {
                 case DATABASE -> Map.of("idempotent.datasource", "default");
-                case VOLATILE -> Map.of("idempotent.datasource", "default", "idempotent.redis.address", REDIS.address());
+                case VOLATILE ->
+                    Map.of("idempotent.datasource", "default", "idempotent.redis.address", REDIS.address());
                 case REDIS_ALONE -> Map.of("idempotent.redis.address", REDIS.address());
                 case MEMORY -> Map.of("idempotent.store", "memory");
             };
@@ -127,9 +127,12 @@ class IsolationRuleTest {
 
         int expected = 0;
         for (WhenInProgress mode : WhenInProgress.values()) {
-            IdempotentOperation<Void> lock = lock("lock-" + mode).whenInProgress(mode).build();
+            IdempotentOperation<Void> lock =
+                    lock("lock-" + mode).whenInProgress(mode).build();
             expected += 2;
-            assertThat(afterAnotherHolder(lock, () -> stock.addOne(TEA))).as("%s", mode).isEqualTo(expected);
+            assertThat(afterAnotherHolder(lock, () -> stock.addOne(TEA)))
+                    .as("%s", mode)
+                    .isEqualTo(expected);
         }
     }
 
@@ -139,7 +142,8 @@ class IsolationRuleTest {
         start(kind, REPEATABLE_READ);
 
         for (WhenInProgress mode : WhenInProgress.values()) {
-            IdempotentOperation<Void> lock = lock("lock-" + mode).whenInProgress(mode).build();
+            IdempotentOperation<Void> lock =
+                    lock("lock-" + mode).whenInProgress(mode).build();
             assertThatThrownBy(() -> afterAnotherHolder(lock, () -> stock.addOne(TEA)), "%s", mode)
                     .isInstanceOf(InvalidOperationException.class);
         }
@@ -159,8 +163,8 @@ class IsolationRuleTest {
                     .hasMessageContainingAll(
                             "IDEMPOTENT-735", "has SERIALIZABLE", "pool to READ COMMITTED", "REQUIRES_NEW", "lock:735")
                     .hasMessageNotContaining(TEA);
-            assertThatThrownBy(() -> stock.inTransaction(
-                            () -> lock.runBatch(List.of(TEA), lock::key, item -> hasRun.set(true))))
+            assertThatThrownBy(() ->
+                            stock.inTransaction(() -> lock.runBatch(List.of(TEA), lock::key, item -> hasRun.set(true))))
                     .isInstanceOf(InvalidOperationException.class);
             assertThat(log.warnings()).singleElement().asString().startsWith("IDEMPOTENT-735");
         }
@@ -191,7 +195,8 @@ class IsolationRuleTest {
         IdempotentOperation<Void> other = lock("other").build();
 
         if (database == TestDatabase.MARIADB) {
-            assertThat(afterAnotherHolder(careful, () -> stock.addOneForUpdate(TEA))).isEqualTo(2);
+            assertThat(afterAnotherHolder(careful, () -> stock.addOneForUpdate(TEA)))
+                    .isEqualTo(2);
         } else {
             stock.inTransaction(() -> run(careful, () -> stock.addOne(TEA)));
             assertThat(stock.readTotal(TEA)).isOne();
@@ -205,7 +210,8 @@ class IsolationRuleTest {
     @EnumSource(names = {"READ_COMMITTED", "REPEATABLE_READ"})
     void transactionThatBeginsBeforeItsLock_reservesTheKeyAtAHigherLevel(TransactionIsolation level) throws Exception {
         start(Store.DATABASE, level);
-        IdempotentOperation<Void> lock = lock("lock").durability(Durability.CLAIMED).build();
+        IdempotentOperation<Void> lock =
+                lock("lock").durability(Durability.CLAIMED).build();
         AtomicInteger reserved = new AtomicInteger();
         Callable<Integer> work = () -> {
             reserved.addAndGet(stock.captureContext().fence().isPresent() ? 1 : 0);
@@ -216,7 +222,8 @@ class IsolationRuleTest {
         lock.runBatch(List.of("a", "b", "c", TEA), lock::key, item -> work.call());
 
         assertThat(reserved).hasValue(level == READ_COMMITTED ? 0 : 5);
-        IdempotentOperation<Void> waiting = lock("waiting").whenInProgress(WhenInProgress.WAIT).build();
+        IdempotentOperation<Void> waiting =
+                lock("waiting").whenInProgress(WhenInProgress.WAIT).build();
         waiting.runBatch(List.of(TEA, TEA), waiting::key, item -> work.call());
         assertThat(stock.readTotal(TEA)).isEqualTo(7);
     }
@@ -258,7 +265,8 @@ class IsolationRuleTest {
     @EnumSource
     void level_isKnownWithoutASecondConnection(Store kind) throws Exception {
         start(kind, READ_COMMITTED, kind == Store.DATABASE || kind == Store.VOLATILE ? 2 : 1, Map.of());
-        IdempotentOperation<Void> lock = lock("lock").whenInProgress(WhenInProgress.WAIT).build();
+        IdempotentOperation<Void> lock =
+                lock("lock").whenInProgress(WhenInProgress.WAIT).build();
         Pause held = new Pause();
         if (kind == Store.DATABASE || kind == Store.VOLATILE) {
             held.holds(() -> stock.inTransaction(() -> stock.readTotal(TEA) + held.before(() -> 0)));

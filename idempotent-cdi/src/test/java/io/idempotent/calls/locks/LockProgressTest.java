@@ -144,7 +144,8 @@ class LockProgressTest {
                     boolean locksRead = cluster.hasSnapshots() && race.joined() != Joined.NONE;
                     int seen = stock.readTotal(article);
                     LockSupport.parkNanos(WORK.toNanos());
-                    // A conflict in the next statements can make the database roll back, and so release the lock at once.
+                    // A conflict in the next statements can make the database roll back, and so release the lock at
+                    // once.
                     inside.decrementAndGet();
                     int total = (locksRead ? stock.readTotalForUpdate(article) : seen) + 1;
                     stock.setTotal(article, total);

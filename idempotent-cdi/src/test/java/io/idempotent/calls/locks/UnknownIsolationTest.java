@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-
 import javax.sql.DataSource;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -89,7 +88,9 @@ class UnknownIsolationTest {
     /** Returns a pool that throws as an inactive datasource of Quarkus does. */
     private static AgroalDataSource inactive() {
         return (AgroalDataSource) Proxy.newProxyInstance(
-                AgroalDataSource.class.getClassLoader(), new Class<?>[] {AgroalDataSource.class}, (pool, method, any) -> {
+                AgroalDataSource.class.getClassLoader(),
+                new Class<?>[] {AgroalDataSource.class},
+                (pool, method, any) -> {
                     if (method.getName().equals("getConnection")) {
                         throw new IllegalStateException("The datasource is inactive");
                     }

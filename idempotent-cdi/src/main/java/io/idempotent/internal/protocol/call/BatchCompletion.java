@@ -68,8 +68,7 @@ sealed interface BatchCompletion {
 
     private static Optional<BatchCompletion> choose(
             GuardedTransaction guarded, DatabaseStore store, Call call, boolean defers) {
-        Optional<DatabaseStore.Completer> completer =
-                defers ? store.deferCompletions() : Optional.empty();
+        Optional<DatabaseStore.Completer> completer = defers ? store.deferCompletions() : Optional.empty();
         if (completer.isPresent()) {
             return Optional.of(new Deferred(guarded, call, completer.get(), new ArrayList<>()));
         }

@@ -113,7 +113,8 @@ public final class BatchDriver {
                 .toList();
         Set<Integer> ran = new LinkedHashSet<>();
         Caller caller = joins && transactions.get().isPresent() ? Caller.UNKNOWN : Caller.WITHOUT_TRANSACTION;
-        Callable<@Nullable Object> transaction = () -> boundary.around(() -> ran.addAll(runOrRollBack(batched, caller)));
+        Callable<@Nullable Object> transaction =
+                () -> boundary.around(() -> ran.addAll(runOrRollBack(batched, caller)));
         if (caller == Caller.UNKNOWN) {
             transaction.call();
             return ran;

@@ -22,8 +22,7 @@ final class JobGate {
     /** Decides whether a job runs. Returns empty if the call misses its tick, and must return like a skipped call. */
     Optional<Gate.Decision> admit(Call call, CallDriver.Caller caller, long begin) {
         Call planned = ticks.plan(call);
-        return ticks.unlessMissed(
-                planned, () -> gate.decideAndReport(planned, begin, () -> decide(planned, caller)));
+        return ticks.unlessMissed(planned, () -> gate.decideAndReport(planned, begin, () -> decide(planned, caller)));
     }
 
     /** A call for a tick that a run has already served is a duplicate of that run. */

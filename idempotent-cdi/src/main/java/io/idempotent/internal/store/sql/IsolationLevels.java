@@ -15,10 +15,12 @@ public final class IsolationLevels {
         if (level <= Connection.TRANSACTION_READ_COMMITTED) {
             return Isolation.READ_COMMITTED;
         }
-        return new Isolation.Higher(datasource, switch (level) {
-            case Connection.TRANSACTION_REPEATABLE_READ -> "REPEATABLE READ";
-            case Connection.TRANSACTION_SERIALIZABLE -> "SERIALIZABLE";
-            default -> "the isolation level " + level;
-        });
+        return new Isolation.Higher(
+                datasource,
+                switch (level) {
+                    case Connection.TRANSACTION_REPEATABLE_READ -> "REPEATABLE READ";
+                    case Connection.TRANSACTION_SERIALIZABLE -> "SERIALIZABLE";
+                    default -> "the isolation level " + level;
+                });
     }
 }

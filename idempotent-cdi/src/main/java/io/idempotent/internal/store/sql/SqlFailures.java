@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import javax.transaction.xa.XAException;
+
 import io.idempotent.internal.support.settings.Problem;
 
 /** Classifies the database errors in a failure by their SQL states. */
@@ -44,8 +45,8 @@ public final class SqlFailures {
     public static boolean isLockConflict(Exception failure) {
         return RedactedSqlError.states(failure).stream().anyMatch(CONFLICT_STATES.asMatchPredicate())
                 || RedactedSqlError.databaseErrors(failure).stream()
-                        .anyMatch(error -> "HY000".equals(error.getSQLState())
-                                && CONFLICT_CODES.contains(error.getErrorCode()));
+                        .anyMatch(error ->
+                                "HY000".equals(error.getSQLState()) && CONFLICT_CODES.contains(error.getErrorCode()));
     }
 
     /** Returns whether a step has failed only because an earlier error had aborted its transaction. */

@@ -147,8 +147,8 @@ final class SqlInPlaceClaims implements InPlaceClaims {
     }
 
     @SuppressWarnings("try") // the resource is only there to be closed
-    private Optional<Acquisition> takeOverOrInsert(
-            Session session, Claim claim, Optional<OldRow> row) throws SQLException {
+    private Optional<Acquisition> takeOverOrInsert(Session session, Claim claim, Optional<OldRow> row)
+            throws SQLException {
         if (row.isEmpty()) {
             return statements.insertRetired(session, claim);
         }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-
 import javax.sql.DataSource;
 
 import jakarta.annotation.Resource;
@@ -73,8 +72,8 @@ public final class DeclaredDatasources {
 
         @Override
         public Optional<DataSource> find(ServerLookup server, BeanContainer container) {
-            return Optional.ofNullable(
-                    (DataSource) container.getReference(bean, DataSource.class, container.createCreationalContext(bean)));
+            return Optional.ofNullable((DataSource)
+                    container.getReference(bean, DataSource.class, container.createCreationalContext(bean)));
         }
     }
 

@@ -18,7 +18,8 @@ public final class IsolationSetting {
             return "Set quarkus.datasource.jdbc.transaction-isolation-level=read-committed, with the datasource's name"
                     + " before .jdbc if it has one";
         }
-        return findServerSetting() + " (in a @DataSourceDefinition: isolationLevel = Connection.TRANSACTION_READ_COMMITTED)";
+        return findServerSetting()
+                + " (in a @DataSourceDefinition: isolationLevel = Connection.TRANSACTION_READ_COMMITTED)";
     }
 
     private static String findServerSetting() {

@@ -4,8 +4,8 @@ package io.idempotent.internal.protocol.call;
 
 import java.time.Duration;
 import java.util.function.UnaryOperator;
-import io.idempotent.TransactionLostException;
 
+import io.idempotent.TransactionLostException;
 import io.idempotent.WhenInProgress;
 import io.idempotent.internal.protocol.store.Isolation;
 import io.idempotent.internal.protocol.store.Replies;

@@ -52,9 +52,7 @@ class BatchClaimTest extends AbstractSqlTest {
         server().inTransaction(() -> claimAll(31));
 
         server().inTransaction(() -> assertThat(new SqlStore(unmigrated)
-                        .claimAll(
-                                List.of(reservation(digest(31)), reservation(digest(32))),
-                                keep("done")))
+                        .claimAll(List.of(reservation(digest(31)), reservation(digest(32))), keep("done")))
                 .<Class<?>>map(Object::getClass)
                 .containsExactly(Acquisition.Succeeded.class, Acquisition.Acquired.class));
     }

@@ -82,7 +82,8 @@ class InPlaceClaimsTest extends AbstractSqlTest {
         server().inTransaction(() -> {
             assertThat(claims().claimLock(reservation(digest))).isInstanceOf(Acquisition.InProgress.class);
             long unlocked = server().newTransaction()
-                    .call(() -> server().number(lockEntry, (Object) digest.value().toArray()));
+                    .call(() ->
+                            server().number(lockEntry, (Object) digest.value().toArray()));
             assertThat(unlocked).isOne();
         });
     }

@@ -60,8 +60,7 @@ class InnoDbBatchTest extends AbstractSqlTest {
     /** Claims the keys, completes those that were acquired, and returns the type of each reply. */
     private static List<Class<?>> claimAll(SqlStore node, int... keys) {
         List<Acquisition> replies = node.claimAll(
-                IntStream.of(keys).mapToObj(key -> reservation(digest(key))).toList(),
-                keep("gone"));
+                IntStream.of(keys).mapToObj(key -> reservation(digest(key))).toList(), keep("gone"));
         replies.stream()
                 .filter(Acquired.class::isInstance)
                 .forEach(reply ->

@@ -145,10 +145,9 @@ class PartitionsTest extends Samples {
             Hold claimed = hold(store.claim(reservation(digest), keep("gone")));
             assertThat(store.complete(claimed, keep("done"))).isEqualTo(Transition.APPLIED);
         });
-        server.inTransaction(
-                () -> assertThat(store.claimAll(List.of(reservation(digest)), keep("gone")))
-                        .singleElement()
-                        .isInstanceOf(Acquisition.Succeeded.class));
+        server.inTransaction(() -> assertThat(store.claimAll(List.of(reservation(digest)), keep("gone")))
+                .singleElement()
+                .isInstanceOf(Acquisition.Succeeded.class));
         server.inTransactionThatRollsBack(
                 () -> assertThat(store.complete(overtaken, keep("later"))).isEqualTo(Transition.NOT_OWNER));
         expire(digest);

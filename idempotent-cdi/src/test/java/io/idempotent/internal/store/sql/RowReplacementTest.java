@@ -37,7 +37,8 @@ class RowReplacementTest extends AbstractSqlTest {
                 .orElseThrow();
         other.runs(() -> {
             server().userTransaction().begin();
-            assertThat(otherNode.claimSighted(new Sighting.Free(Optional.empty()), reservation(digest), Completion.FREE))
+            assertThat(otherNode.claimSighted(
+                            new Sighting.Free(Optional.empty()), reservation(digest), Completion.FREE))
                     .as("the reply to a rejected insert")
                     .isEmpty();
         });

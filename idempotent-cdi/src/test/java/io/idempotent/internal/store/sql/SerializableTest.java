@@ -117,9 +117,7 @@ class SerializableTest extends AbstractSqlTest {
         SqlStore serializable = isolated();
 
         completeByTurns(hold -> {
-            assertThat(serializable.claimAll(
-                            List.of(reservation(anyDigest()), reservation(anyDigest())),
-                            keep("done")))
+            assertThat(serializable.claimAll(List.of(reservation(anyDigest()), reservation(anyDigest())), keep("done")))
                     .hasSize(2)
                     .hasOnlyElementsOfType(Acquisition.Acquired.class);
             complete(serializable, hold);

@@ -8,7 +8,6 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-
 import javax.sql.DataSource;
 
 import jakarta.annotation.Resource;

@@ -98,7 +98,10 @@ abstract sealed class DatabaseUnderTest implements AutoCloseable permits Postgre
 
     /** Returns a pool at READ COMMITTED, which a lock in its caller's transaction needs. */
     final AgroalDataSource poolForLocks(int connections, String database) throws SQLException {
-        return pool(connections, factory -> factory.jdbcUrl(url(port(), database)).jdbcTransactionIsolation(TransactionIsolation.READ_COMMITTED));
+        return pool(
+                connections,
+                factory -> factory.jdbcUrl(url(port(), database))
+                        .jdbcTransactionIsolation(TransactionIsolation.READ_COMMITTED));
     }
 
     static AgroalDataSource pool(UnaryOperator<AgroalConnectionFactoryConfigurationSupplier> factory)

@@ -85,7 +85,8 @@ class LockLevelsIT {
         Deployment program = new Deployment("", Path.of(""), READY);
         String[] nameAndValue = store.split("=", 2);
         Map<String, String> environment = new HashMap<>(Map.of(nameAndValue[0], nameAndValue[1]));
-        environment.put("QUARKUS_DATASOURCE_JDBC_URL", newPool("quarkus").url().replace("jdbc:mysql:", "jdbc:mariadb:"));
+        environment.put(
+                "QUARKUS_DATASOURCE_JDBC_URL", newPool("quarkus").url().replace("jdbc:mysql:", "jdbc:mariadb:"));
         try (ServerProcess server = new QuarkusServer("Quarkus levels", Jdk.from(17), "locks")) {
             server.start(environment, List.of(program));
             assertRejected(

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.IntStream;
-import io.idempotent.InvalidOperationException;
 
+import io.idempotent.InvalidOperationException;
 import io.idempotent.it.locks.app.Caller;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.ServerProcess;

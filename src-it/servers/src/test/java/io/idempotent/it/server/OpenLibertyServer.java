@@ -77,8 +77,7 @@ public final class OpenLibertyServer extends DroppingServer {
 
     private String define(Pool pool) {
         String type = pool.isXa() ? "javax.sql.XADataSource" : "javax.sql.DataSource";
-        String level = pool.options().contains(Pool.Option.REPEATABLE_READ)
-                ? "REPEATABLE_READ" : "READ_COMMITTED";
+        String level = pool.options().contains(Pool.Option.REPEATABLE_READ) ? "REPEATABLE_READ" : "READ_COMMITTED";
         return """
                 <dataSource jndiName="%s" type="%s" isolationLevel="TRANSACTION_%5$s">
                   <jdbcDriver libraryRef="global" %2$s="%s"/>

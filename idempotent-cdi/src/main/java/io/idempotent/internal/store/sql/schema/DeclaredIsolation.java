@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-
 import javax.sql.DataSource;
 
 import jakarta.enterprise.inject.spi.BeanContainer;

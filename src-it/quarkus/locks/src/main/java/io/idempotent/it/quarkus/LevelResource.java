@@ -7,7 +7,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.Callable;
-
 import javax.sql.DataSource;
 
 import jakarta.enterprise.context.ApplicationScoped;

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
-import io.idempotent.InvalidOperationException;
 
+import io.idempotent.InvalidOperationException;
 import io.idempotent.TransactionLostException;
 
 /** Has the application's exception mappers. The library maps its other rejections itself. */
