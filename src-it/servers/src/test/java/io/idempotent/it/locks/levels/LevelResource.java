@@ -28,7 +28,7 @@ import io.idempotent.WhenSucceeded;
 @ApplicationScoped
 public class LevelResource {
     /** The WAR's {@code web.xml} links this name to a pool. */
-    public static final String DATASOURCE = "jdbc/counter";
+    public static final String DATASOURCE = "java:app/env/jdbc/counter";
 
     @Inject
     Counter counter;
@@ -39,7 +39,7 @@ public class LevelResource {
     /** Has the counter, and a lock of each kind. */
     @ApplicationScoped
     public static class Counter {
-        @Resource(name = DATASOURCE)
+        @Resource(lookup = DATASOURCE)
         DataSource database;
 
         @Transactional
