@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
@@ -153,13 +154,22 @@ public class ScheduledJobsTest {
         redis = RedisProcess.started();
         timers = Executors.newFixedThreadPool(2);
         String url = database.newUrl();
-        a = node(url);
+        a = node(url, /* isFirst= */ true);
         a.execute(Ledger.table(database));
-        b = node(url);
+        b = node(url, /* isFirst= */ false);
     }
 
-    private Application node(String url) {
-        return Application.startNode(database, JtaServer.pool(url, 20), redis, Jobs.class, Ledger.class, Steps.class);
+    private Application node(String url, boolean isFirst) {
+        // The lock of the export joins transactions at each database's default level, and its work reads nothing.
+        Map<String, String> settings = Map.of(
+                "idempotent.datasource", "default",
+                "idempotent.redis.address", redis.address(),
+                "idempotent.suppress-checks", "export:735");
+        Class<?>[] beans = {Jobs.class, Ledger.class, Steps.class};
+        // A call reads the suppressed checks through its thread's class loader, which has the first node's settings.
+        return isFirst
+                ? Application.start(database, JtaServer.pool(url, 20), settings, beans)
+                : Application.startNode(database, JtaServer.pool(url, 20), settings, beans);
     }
 
     @AfterParameterizedClassInvocation(injectArguments = false)

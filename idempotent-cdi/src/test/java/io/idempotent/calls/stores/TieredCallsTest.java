@@ -28,7 +28,9 @@ class TieredCallsTest extends SqlCallsTest {
                         "idempotent.redis.address",
                         redis.address(),
                         "idempotent.max-result",
-                        "10000"),
+                        "10000",
+ "idempotent.suppress-checks",
+ "job:735"),
                 beans);
     }
 

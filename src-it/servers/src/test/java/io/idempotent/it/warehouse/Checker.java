@@ -57,7 +57,7 @@ final class Checker {
         Checker checker = new Checker(deliveries);
         Map<String, List<Entry>> byKey = group(tables.journal(), Entry::key);
         Map<String, List<Entry>> byArticle = group(tables.journal(), Entry::article);
-        checker.triesByKey.forEach((key, tries) -> checker.checkKey(tries, byKey.getOrDefault(key, List.of())));
+        checker.triesByKey.forEach((key, tries) -> checker.checkKey(tries, byKey.getOrDefault(key, List.of()), hasCrashed));
         tables.stock()
                 .forEach((article, total) ->
                         checker.checkArticle(article, total, byArticle.getOrDefault(article, List.of())));
@@ -70,7 +70,7 @@ final class Checker {
         return checker.findings;
     }
 
-    private void checkKey(List<Try> ofKey, List<Entry> entries) {
+    private void checkKey(List<Try> ofKey, List<Entry> entries, boolean hasCrashed) {
         Request request = ofKey.get(0).request();
         List<String> changed = entries.stream().map(Entry::article).toList();
         List<String> responses = ofKey.stream()
@@ -90,8 +90,10 @@ final class Checker {
         if (!entries.isEmpty() && ofKey.stream().noneMatch(Checker::mayHaveCommitted)) {
             report(Fault.APPLIED_BUT_REFUSED, entries, ofKey);
         }
-        // A job may be skipped for a duplicate that then fails, but that duplicate is retried.
-        if (request.kind() == Kind.JOB && entries.isEmpty()) {
+        // A job may be skipped for a duplicate that then fails, but that duplicate is retried. Only a try that a
+        // crash has ended leaves a lease behind, during which its own retry is skipped.
+        boolean hasLeftLease = hasCrashed && ofKey.stream().anyMatch(one -> one.outcome() == Outcome.FAILED);
+        if (request.kind() == Kind.JOB && entries.isEmpty() && !hasLeftLease) {
             report(Fault.ACKNOWLEDGED_BUT_MISSING, entries, ofKey);
         }
     }
