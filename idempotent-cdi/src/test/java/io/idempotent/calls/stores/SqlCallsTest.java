@@ -33,7 +33,15 @@ class SqlCallsTest extends IdempotentCallsContract {
     @Override
     Application start(Class<?>... beans) {
         return Application.start(
-                database, Map.of("idempotent.datasource", "default", "idempotent.max-result", "10000", "idempotent.suppress-checks", "job:735"), beans);
+                database,
+                Map.of(
+                        "idempotent.datasource",
+                        "default",
+                        "idempotent.max-result",
+                        "10000",
+                        "idempotent.suppress-checks",
+                        "job:735"),
+                beans);
     }
 
     @Override

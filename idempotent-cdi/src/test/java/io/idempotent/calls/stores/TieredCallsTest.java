@@ -29,8 +29,8 @@ class TieredCallsTest extends SqlCallsTest {
                         redis.address(),
                         "idempotent.max-result",
                         "10000",
- "idempotent.suppress-checks",
- "job:735"),
+                        "idempotent.suppress-checks",
+                        "job:735"),
                 beans);
     }
 

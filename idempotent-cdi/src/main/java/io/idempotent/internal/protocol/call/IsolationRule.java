@@ -49,7 +49,8 @@ final class IsolationRule {
                     "a lock that joins its caller's transaction needs READ COMMITTED, but the application declares no"
                             + " datasource that the library can ask, so the method did not run. Declare the datasource,"
                             + " for example with @Resource(lookup = ...), or give the method REQUIRES_NEW. If its work uses"
-                            + " no database, or one at READ COMMITTED, add " + describeSuppression(call, Message.LOCK_WITH_UNKNOWN_ISOLATION)
+                            + " no database, or one at READ COMMITTED, add "
+                            + describeSuppression(call, Message.LOCK_WITH_UNKNOWN_ISOLATION)
                             + MANUAL);
         }
     }
@@ -117,7 +118,8 @@ final class IsolationRule {
                     + " has " + higher.level() + ". The method could overwrite the previous holder's changes, so it did"
                     + " not run. " + pools.describeSetting()
                     + ", or give the method REQUIRES_NEW. If its work reads all"
-                    + " its data with FOR UPDATE, or uses none, add " + describeSuppression(call, Message.LOCK_ABOVE_READ_COMMITTED) + MANUAL;
+                    + " its data with FOR UPDATE, or uses none, add "
+                    + describeSuppression(call, Message.LOCK_ABOVE_READ_COMMITTED) + MANUAL;
             call.operation().warnings().reject(Message.LOCK_ABOVE_READ_COMMITTED, text);
         }
     }
