@@ -77,12 +77,13 @@ public final class OpenLibertyServer extends DroppingServer {
 
     private String define(Pool pool) {
         String type = pool.isXa() ? "javax.sql.XADataSource" : "javax.sql.DataSource";
+        String level = pool.options().contains(Pool.Option.REPEATABLE_READ) ? "REPEATABLE_READ" : "READ_COMMITTED";
         return """
-                <dataSource jndiName="%s" type="%s" isolationLevel="TRANSACTION_READ_COMMITTED">
+                <dataSource jndiName="%s" type="%s" isolationLevel="TRANSACTION_%5$s">
                   <jdbcDriver libraryRef="global" %2$s="%s"/>
                   <properties URL="%s"/>
                 </dataSource>
-                """.formatted(jndiName(pool), type, pool.dataSource().getName(), pool.urlInXml());
+                """.formatted(jndiName(pool), type, pool.dataSource().getName(), pool.urlInXml(), level);
     }
 
     private String libraries() {

@@ -29,7 +29,8 @@ final class Checker {
         OVERLAP,
         LOST_UPDATE,
         NEVER_ENDED,
-        KEPT_FROM_A_FREE_LOCK
+        KEPT_FROM_A_FREE_LOCK,
+        LOCK_REJECTED_FOR_A_SNAPSHOT
     }
 
     /** A fault, with the journal's entries and the tries that show it. */
@@ -56,19 +57,20 @@ final class Checker {
         Checker checker = new Checker(deliveries);
         Map<String, List<Entry>> byKey = group(tables.journal(), Entry::key);
         Map<String, List<Entry>> byArticle = group(tables.journal(), Entry::article);
-        checker.triesByKey.forEach((key, tries) -> checker.checkKey(tries, byKey.getOrDefault(key, List.of())));
+        checker.triesByKey.forEach((key, tries) -> checker.checkKey(tries, byKey.getOrDefault(key, List.of()), hasCrashed));
         tables.stock()
                 .forEach((article, total) ->
                         checker.checkArticle(article, total, byArticle.getOrDefault(article, List.of())));
         group(tables.journal(), Entry::receipt).values().forEach(checker::checkReceipt);
         deliveries.forEach(checker::checkEnd);
+        checker.tries.forEach(checker::checkSnapshot);
         if (!hasCrashed) {
             checker.tries.forEach(checker::checkRejection);
         }
         return checker.findings;
     }
 
-    private void checkKey(List<Try> ofKey, List<Entry> entries) {
+    private void checkKey(List<Try> ofKey, List<Entry> entries, boolean hasCrashed) {
         Request request = ofKey.get(0).request();
         List<String> changed = entries.stream().map(Entry::article).toList();
         List<String> responses = ofKey.stream()
@@ -88,8 +90,10 @@ final class Checker {
         if (!entries.isEmpty() && ofKey.stream().noneMatch(Checker::mayHaveCommitted)) {
             report(Fault.APPLIED_BUT_REFUSED, entries, ofKey);
         }
-        // A job may be skipped for a duplicate that then fails, but that duplicate is retried.
-        if (request.kind() == Kind.JOB && entries.isEmpty()) {
+        // A job may be skipped for a duplicate that then fails, but that duplicate is retried. Only a try that a
+        // crash has ended leaves a lease behind, during which its own retry is skipped.
+        boolean hasLeftLease = hasCrashed && ofKey.stream().anyMatch(one -> one.outcome() == Outcome.FAILED);
+        if (request.kind() == Kind.JOB && entries.isEmpty() && !hasLeftLease) {
             report(Fault.ACKNOWLEDGED_BUT_MISSING, entries, ofKey);
         }
     }
@@ -145,7 +149,13 @@ final class Checker {
         }
     }
 
-    /** A taken lock and a stale snapshot both need another try that has wanted the same lock meanwhile. */
+    private void checkSnapshot(Try one) {
+        if (one.body().contains("IDEMPOTENT-735") || one.body().contains("has held this lock since")) {
+            report(Fault.LOCK_REJECTED_FOR_A_SNAPSHOT, List.of(one), List.of());
+        }
+    }
+
+    /** A call may be turned away only if another try has wanted the same lock meanwhile. */
     private void checkRejection(Try rejected) {
         if (rejected.isTurnedAway() && tries.stream().noneMatch(other -> isRival(other, rejected))) {
             List<Try> earlier = tries.stream()

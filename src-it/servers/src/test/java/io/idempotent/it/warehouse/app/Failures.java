@@ -9,6 +9,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
 
+import io.idempotent.InvalidOperationException;
 import io.idempotent.TransactionLostException;
 
 /** Has the application's exception mappers. The library maps its other rejections itself. */
@@ -25,8 +26,17 @@ public final class Failures {
         public Response toResponse(TransactionLostException lost) {
             return Response.status(lost.refusal().status())
                     .header("Retry-After", 1)
-                    .entity(TRANSACTION_LOST + ": " + lost.getMessage())
+                    .entity(TRANSACTION_LOST + ": " + lost.getMessage() + " Cause: " + lost.getCause())
                     .build();
+        }
+    }
+
+    /** A retry cannot help a lock that is rejected for its isolation level, so the client must give up at once. */
+    @Provider
+    public static class OfInvalidOperation implements ExceptionMapper<InvalidOperationException> {
+        @Override
+        public Response toResponse(InvalidOperationException invalid) {
+            return Response.status(400).entity(invalid.getMessage()).build();
         }
     }
 
