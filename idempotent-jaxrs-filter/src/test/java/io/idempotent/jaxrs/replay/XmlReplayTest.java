@@ -450,8 +450,7 @@ public class XmlReplayTest {
             Crashed first = crash(node, "json/traced");
 
             assertThat(retry(node, first.path(), first.key())).contains("answer-gone");
-            assertThat(node.log())
-                    .contains("Tracing is not declared repeatable");
+            assertThat(node.log()).contains("Tracing is not declared repeatable");
         }
     }
 
@@ -462,8 +461,7 @@ public class XmlReplayTest {
 
             assertThat(first.response()).contains("salary=");
             assertThat(retry(node, first.path(), first.key())).contains("answer-gone");
-            assertThat(node.log())
-                    .contains("HidingWriter is not declared repeatable");
+            assertThat(node.log()).contains("HidingWriter is not declared repeatable");
         }
     }
 

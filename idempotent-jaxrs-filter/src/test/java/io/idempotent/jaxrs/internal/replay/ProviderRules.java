@@ -64,7 +64,8 @@ public interface ProviderRules {
 
     @Test
     default void filterInTheApplicationsArchive_isTheApplications_whateverItsPackage() {
-        assertThat(choose(new StubbedEndpoint(TutorialFilter.class), new Payslip())).isInstanceOf(Storage.Done.class);
+        assertThat(choose(new StubbedEndpoint(TutorialFilter.class), new Payslip()))
+                .isInstanceOf(Storage.Done.class);
     }
 
     @Test

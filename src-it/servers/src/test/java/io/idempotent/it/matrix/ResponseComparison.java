@@ -63,7 +63,8 @@ record ResponseComparison(Http http, String resource, List<String> keyTypes) {
     private void assertAnotherUserIsRejected(String... methods) {
         for (String method : methods) {
             String key = key("argument");
-            assertThat(seen(http.call(path("argument", method), Map.of(KEY, key)))).startsWith("20");
+            assertThat(seen(http.call(path("argument", method), Map.of(KEY, key))))
+                    .startsWith("20");
             assertThat(unframed(seen(http.call(path("argument", method), Map.of(KEY, key, "X-User", "bob")))))
                     .as("%s for another user", method)
                     .contains("not-allowed");

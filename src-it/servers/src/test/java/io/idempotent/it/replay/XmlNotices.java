@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.replay;
 
-import io.idempotent.AnonymousAccess;
 import java.util.UUID;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -14,6 +13,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 import jakarta.xml.bind.annotation.XmlRootElement;
 
+import io.idempotent.AnonymousAccess;
 import io.idempotent.Idempotent;
 import io.idempotent.WhenInProgress;
 import io.idempotent.it.ordinary.OrdinaryFilters;
@@ -32,7 +32,11 @@ public class XmlNotices {
     @Produces("application/xml")
     @OrdinaryFilters.WithCors
     @Transactional
-    @Idempotent(key = "#{event}", whenInProgress = WhenInProgress.WAIT, waitLimit = "20s", anonymous = AnonymousAccess.ALLOW)
+    @Idempotent(
+            key = "#{event}",
+            whenInProgress = WhenInProgress.WAIT,
+            waitLimit = "20s",
+            anonymous = AnonymousAccess.ALLOW)
     public Response receive(@PathParam("event") String event) {
         return Response.ok(new Acknowledgement()).build();
     }

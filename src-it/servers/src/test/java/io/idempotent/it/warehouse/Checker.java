@@ -57,7 +57,8 @@ final class Checker {
         Checker checker = new Checker(deliveries);
         Map<String, List<Entry>> byKey = group(tables.journal(), Entry::key);
         Map<String, List<Entry>> byArticle = group(tables.journal(), Entry::article);
-        checker.triesByKey.forEach((key, tries) -> checker.checkKey(tries, byKey.getOrDefault(key, List.of()), hasCrashed));
+        checker.triesByKey.forEach(
+                (key, tries) -> checker.checkKey(tries, byKey.getOrDefault(key, List.of()), hasCrashed));
         tables.stock()
                 .forEach((article, total) ->
                         checker.checkArticle(article, total, byArticle.getOrDefault(article, List.of())));

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios.ee;
 
-import io.idempotent.AnonymousAccess;
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
@@ -13,6 +12,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Response;
 
+import io.idempotent.AnonymousAccess;
 import io.idempotent.IdempotencyContext;
 import io.idempotent.Idempotent;
 import io.idempotent.it.scenarios.CheckedFailure;
