@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.metrics;
 
+import io.idempotent.AnonymousAccess;
 import java.util.concurrent.CountDownLatch;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -36,7 +37,7 @@ public class Till {
     @POST
     @Path("pay/{order}")
     @Transactional
-    @Idempotent(name = "till-pay", key = "#{order}", payload = "#{amount}")
+    @Idempotent(name = "till-pay", key = "#{order}", payload = "#{amount}", anonymous = AnonymousAccess.ALLOW)
     public String pay(@PathParam("order") String order, @QueryParam("amount") int amount) {
         return "paid";
     }
@@ -45,7 +46,7 @@ public class Till {
     @POST
     @Path("charge/{order}")
     @Transactional
-    @Idempotent(name = "till-charge", key = "#{order}", recovery = Recovery.RECONCILE, lease = "10s")
+    @Idempotent(name = "till-charge", key = "#{order}", recovery = Recovery.RECONCILE, lease = "10s", anonymous = AnonymousAccess.ALLOW)
     public String charge(@PathParam("order") String order, @QueryParam("hangs") boolean hangs)
             throws InterruptedException {
         System.getLogger("till").log(System.Logger.Level.INFO, "The charge has begun");
