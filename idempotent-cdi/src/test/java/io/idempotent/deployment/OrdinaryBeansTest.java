@@ -372,15 +372,11 @@ class OrdinaryBeansTest {
         public void cancel(String order) {}
     }
 
+    /** Another caller gets no result of this method. Under {@code shared}, remedies.txt expects an error. */
     @Test
-    void checkOfRights_thatDuplicatesWouldNotPass_isWarnedOf() {
+    void checkOfRights_thatDuplicatesWouldNotPass_isNoFinding() {
         assertThat(Refusal.warnings(Refusal.MEMORY, SecuredDesk.class, LateCheck.class))
-                .containsExactly("IDEMPOTENT-158 " + PLACE + "SecuredDesk#pay(String): the interceptor " + PLACE
-                        + "LateCheck seems to check authorization, but runs for first calls only, so unauthorized"
-                        + " callers would get the result of a known key; give it"
-                        + " @Priority(Interceptor.Priority.PLATFORM_BEFORE), or set includePrincipal = true if the"
-                        + " method may run once for each user. A retry may then not match its earlier record, so"
-                        + " deploy that change when no retry is pending");
+                .isEmpty();
     }
 
     @Test

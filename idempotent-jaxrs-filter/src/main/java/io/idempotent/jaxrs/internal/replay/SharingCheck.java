@@ -21,7 +21,7 @@ import io.idempotent.jaxrs.internal.log.Warnings;
  */
 public final class SharingCheck {
     /** The number of the warning by which releases before 2.0 reported that users share a response. */
-    private static final String SHARED_RESPONSE = "300";
+    private static final int SHARED_RESPONSE = 300;
 
     private SharingCheck() {}
 
@@ -39,7 +39,8 @@ public final class SharingCheck {
 
     private static Optional<String> findSign(Resource resource) {
         if (Warnings.isSuppressed(
-                SHARED_RESPONSE, resource.method().getDeclaringClass().getName())) {
+                String.valueOf(SHARED_RESPONSE),
+                resource.method().getDeclaringClass().getName())) {
             return Optional.of("the suppression of " + SHARED_RESPONSE);
         }
         boolean hasAuthorizer = !CDI.current()

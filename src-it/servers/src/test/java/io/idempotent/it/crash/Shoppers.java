@@ -169,6 +169,12 @@ final class Shoppers implements AutoCloseable {
 
     private Void place(Order order, Node node) throws Exception {
         HttpResponse<String> response = send(order, node);
+        // The previous release cannot read an outcome that names its caller. Each order's effects are counted later.
+        if (isGone(response)
+                && node.name().equals("old")
+                && Set.of(Kind.RECORD, Kind.ENTITY).contains(order.kind())) {
+            return null;
+        }
         assertThat(response.statusCode())
                 .as("%s at the %s node: %s", order.id(), node.name(), response.body())
                 .isEqualTo(order.kind().status());
@@ -178,6 +184,10 @@ final class Shoppers implements AutoCloseable {
                         response.headers().firstValue("Location").orElse(""),
                         response.body()));
         return null;
+    }
+
+    static boolean isGone(HttpResponse<String> response) {
+        return response.statusCode() == 409 && response.body().contains("answer-gone");
     }
 
     HttpResponse<String> send(Order order, Node node) throws IOException, InterruptedException {
@@ -217,6 +227,7 @@ final class Shoppers implements AutoCloseable {
             Wire.newHeaders().forEach(request::setHeader);
             HttpResponse<String> response = client.send(request.timeout(LIMIT).build(), BodyHandlers.ofString());
             if (!Set.of(409, 503).contains(response.statusCode())
+                    || isGone(response)
                     || Instant.now().isAfter(deadline)) {
                 return response;
             }

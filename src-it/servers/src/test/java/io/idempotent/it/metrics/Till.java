@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.metrics;
 
-import io.idempotent.AnonymousAccess;
 import java.util.concurrent.CountDownLatch;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -15,6 +14,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 
+import io.idempotent.AnonymousAccess;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
 import io.idempotent.Recovery;
@@ -46,7 +46,12 @@ public class Till {
     @POST
     @Path("charge/{order}")
     @Transactional
-    @Idempotent(name = "till-charge", key = "#{order}", recovery = Recovery.RECONCILE, lease = "10s", anonymous = AnonymousAccess.ALLOW)
+    @Idempotent(
+            name = "till-charge",
+            key = "#{order}",
+            recovery = Recovery.RECONCILE,
+            lease = "10s",
+            anonymous = AnonymousAccess.ALLOW)
     public String charge(@PathParam("order") String order, @QueryParam("hangs") boolean hangs)
             throws InterruptedException {
         System.getLogger("till").log(System.Logger.Level.INFO, "The charge has begun");
