@@ -64,21 +64,22 @@ class MvcIT {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            class,  redirect,    303 placed, 200 redirect:placed
-            class,  defaultView, 200 Placed, 204
-            method, view,        200 Placed, 200 placed.jsp
-            class,  seeOther,    303 placed, 303 placed
-            class,  lock,        200 Placed, 200 Placed
-            method, text,        200 Placed, 200 Placed
+            class,  redirect,    303 placed, 303 placed, 1
+            class,  defaultView, 200 Placed, 204,        1
+            method, view,        200 Placed, 200 Placed, 1
+            class,  seeOther,    303 placed, 303 placed, 0
+            class,  lock,        200 Placed, 200 Placed, 0
+            method, text,        200 Placed, 200 Placed, 0
             """)
-    void deploymentWarns_ifADuplicateGetsAnotherPage(String resource, String method, String first, String duplicate) {
+    void deploymentWarns_ifADuplicateCanGetAnotherPage(
+            String resource, String method, String first, String duplicate, int warnings) {
         String path = resource + "/" + method;
 
         assertThat(submit(path, "one")).isEqualTo(first);
         assertThat(submit(path, "one")).isEqualTo(duplicate);
         assertThat(findWarnings())
                 .filteredOn(warning -> warning.contains("#" + method))
-                .hasSize(first.equals(duplicate) ? 0 : 1);
+                .hasSize(warnings);
     }
 
     @Test
