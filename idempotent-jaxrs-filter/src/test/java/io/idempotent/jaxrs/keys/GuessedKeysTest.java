@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.keys;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import java.net.http.HttpResponse;
 import java.util.HashMap;
 import java.util.List;
@@ -77,6 +78,14 @@ class GuessedKeysTest {
                 .singleElement(InstanceOfAssertFactories.STRING)
                 .contains(remedy);
         assertReplayedToAnotherUser(cured);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ofService", "generic"})
+    void listInAResponse_isShared_althoughOnlyASignatureNamesItsClass(String method) {
+        String first = Wire.body(send(method, "4", node.login("ann")));
+
+        assertThat(Wire.body(send(method, "4", node.login("bob")))).startsWith("[{\"id\"").isEqualTo(first);
     }
 
     @Test

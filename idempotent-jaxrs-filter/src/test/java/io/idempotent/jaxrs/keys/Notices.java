@@ -2,6 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.keys;
 
+import jakarta.ws.rs.core.GenericEntity;
+import java.util.Collection;
+import java.util.List;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.annotation.Annotation;
@@ -46,6 +49,8 @@ public class Notices {
     private static final String DESCRIBED = "application/described+json";
     private static final ThreadLocal<String> LANGUAGE = ThreadLocal.withInitial(() -> "en");
 
+    private static final Archive ARCHIVE = () -> List.of(new Entry(UUID.randomUUID().toString()));
+
     private static Order order() {
         return new Order(UUID.randomUUID().toString());
     }
@@ -75,6 +80,25 @@ public class Notices {
     public Order plainRecord(@HeaderParam("Event") String id) {
         return order();
     }
+
+    @POST
+    @Path("ofService")
+    public Response ofService(@HeaderParam("Event") String id) {
+        return Response.ok(ARCHIVE.list()).build();
+    }
+
+    @POST
+    @Path("generic")
+    public Response generic(@HeaderParam("Event") String id) {
+        return Response.ok(new GenericEntity<Collection<Entry>>(ARCHIVE.list()) {}).build();
+    }
+
+    /** Only its signature shows the class of the entries. */
+    public interface Archive {
+        List<Entry> list();
+    }
+
+    public record Entry(String id) {}
 
     @POST
     @Path("undeclared")

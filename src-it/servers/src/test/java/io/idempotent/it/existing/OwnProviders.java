@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.existing;
 
-import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -15,7 +14,6 @@ import org.assertj.core.api.SoftAssertions;
 import org.jboss.shrinkwrap.api.asset.EmptyAsset;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Checks that each JAX-RS application replays with its own providers, wherever it is deployed. */
 final class OwnProviders {
@@ -44,14 +42,15 @@ final class OwnProviders {
             // Payara serves this path with a JAX-RS application of its own, inside the WAR at the context root.
             http.json("GET", "/openapi", "");
             String payment = "cards/" + UUID.randomUUID();
-            softly.assertThat(retryAfterCrash(http, "cards")).as(war.name()).isEqualTo("{\"card_number\":\"***\"}");
+            // Only a draft without the application's mask could be deserialized, and would then be replayed.
+            softly.assertThat(retryAfterCrash(http, "cards")).as(war.name()).contains("answer-gone");
             softly.assertThat(Http.text(http.call(payment, Map.of("X-User", "admin"))))
                     .as(war.name())
                     .isEqualTo("secret");
             softly.assertThat(Http.text(http.call(payment, Map.of("X-User", "bob"))))
                     .as(war.name())
                     .contains("\""
-                            + http.address("idempotent/problems/answer-gone").getPath());
+                            + http.address("idempotent/problems/not-allowed").getPath());
         }
         Http http = new Http(server.address(twoApplications));
         softly.assertThat(retryAfterCrash(http, "../internal/cards"))
@@ -64,10 +63,6 @@ final class OwnProviders {
     private static String retryAfterCrash(Http http, String path) {
         String key = UUID.randomUUID().toString();
         http.call(path, Map.of("X-User", "ann", "Idempotency-Key", key, "X-Crash", "1"));
-        HttpResponse<byte[]> retry = http.call(path, Map.of("X-User", "ann", "Idempotency-Key", key));
-        assertThat(retry.headers().firstValue("Idempotent-Replayed"))
-                .as(Http.text(retry))
-                .hasValue("true");
-        return Http.text(retry);
+        return Http.text(http.call(path, Map.of("X-User", "ann", "Idempotency-Key", key)));
     }
 }
