@@ -104,7 +104,8 @@ final class OuterInterceptors {
             BeanMethod method, List<Annotation> annotations, BeanContainer container) {
         // CDI does not report the interceptors of @Interceptors and of an ejb-jar.xml.
         if (annotations.stream().anyMatch(Interceptors.class::isInstance)
-                || (BeanMethod.isEjb(method.beanClass()) && EjbDescriptor.mayExist(method.beanClass()))) {
+                || (BeanMethod.isEjb(method.beanClass())
+                        && EjbDescriptor.of(method.beanClass()).mayBindInterceptors())) {
             return Optional.empty();
         }
         try {

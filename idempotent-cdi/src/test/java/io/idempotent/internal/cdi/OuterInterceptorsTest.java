@@ -27,7 +27,7 @@ class OuterInterceptorsTest {
     Path module;
 
     @Test
-    void ejb_hasUnknownInterceptors_ifItsModuleHasADescriptor() throws Exception {
+    void ejb_hasUnknownInterceptors_ifItsModulesDescriptorBindsAny() throws Exception {
         Path source = Files.writeString(
                 module.resolve("Desk.java"),
                 "@jakarta.ejb.Stateless public class Desk { @io.idempotent.Idempotent public void book() {} }");
@@ -49,6 +49,11 @@ class OuterInterceptorsTest {
 
             Path descriptor = Files.createDirectory(module.resolve("META-INF")).resolve("ejb-jar.xml");
             Files.writeString(descriptor, "<ejb-jar/>");
+            assertThat(OuterInterceptors.list(method, container.getBeanManager()))
+                    .isEmpty();
+
+            Files.writeString(
+                    descriptor, "<ejb-jar><assembly-descriptor><interceptor-binding/></assembly-descriptor></ejb-jar>");
             assertThat(OuterInterceptors.list(method, container.getBeanManager()))
                     .containsExactly(desk);
         }

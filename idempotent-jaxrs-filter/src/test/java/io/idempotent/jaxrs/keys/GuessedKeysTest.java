@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.keys;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import java.net.http.HttpResponse;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -85,7 +85,9 @@ class GuessedKeysTest {
     void listInAResponse_isShared_althoughOnlyASignatureNamesItsClass(String method) {
         String first = Wire.body(send(method, "4", node.login("ann")));
 
-        assertThat(Wire.body(send(method, "4", node.login("bob")))).startsWith("[{\"id\"").isEqualTo(first);
+        assertThat(Wire.body(send(method, "4", node.login("bob"))))
+                .startsWith("[{\"id\"")
+                .isEqualTo(first);
     }
 
     @Test

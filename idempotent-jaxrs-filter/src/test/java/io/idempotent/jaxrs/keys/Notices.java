@@ -2,9 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.keys;
 
-import jakarta.ws.rs.core.GenericEntity;
-import java.util.Collection;
-import java.util.List;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.annotation.Annotation;
@@ -12,6 +9,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
@@ -25,6 +24,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
+import jakarta.ws.rs.core.GenericEntity;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
@@ -49,7 +49,8 @@ public class Notices {
     private static final String DESCRIBED = "application/described+json";
     private static final ThreadLocal<String> LANGUAGE = ThreadLocal.withInitial(() -> "en");
 
-    private static final Archive ARCHIVE = () -> List.of(new Entry(UUID.randomUUID().toString()));
+    private static final Archive ARCHIVE =
+            () -> List.of(new Entry(UUID.randomUUID().toString()));
 
     private static Order order() {
         return new Order(UUID.randomUUID().toString());
@@ -90,7 +91,8 @@ public class Notices {
     @POST
     @Path("generic")
     public Response generic(@HeaderParam("Event") String id) {
-        return Response.ok(new GenericEntity<Collection<Entry>>(ARCHIVE.list()) {}).build();
+        return Response.ok(new GenericEntity<Collection<Entry>>(ARCHIVE.list()) {})
+                .build();
     }
 
     /** Only its signature shows the class of the entries. */

@@ -56,10 +56,10 @@ class ChangeDuringCommitTest {
 
     /** Counts how often it is rendered between the flush and the end of the commit. */
     public static class CountingArticle extends Article {
-        private transient int renderings;
+        private static final AtomicInteger RENDERED = new AtomicInteger();
 
         public boolean isListed() {
-            renderings++;
+            RENDERED.incrementAndGet();
             return true;
         }
     }
@@ -70,12 +70,12 @@ class ChangeDuringCommitTest {
         @Override
         public void beforeCompletion() {
             article.version = 1;
-            article.renderings = 0;
+            CountingArticle.RENDERED.set(0);
         }
 
         @Override
         public void afterCompletion(int status) {
-            RENDERINGS.set(article.renderings);
+            RENDERINGS.set(CountingArticle.RENDERED.get());
         }
     }
 
@@ -175,13 +175,12 @@ class ChangeDuringCommitTest {
     }
 
     @Test
-    void getterThatMayQuery_causesAWarning_unlessTheMethodFlushes() throws Exception {
+    void getterThatMayQuery_runsDuringTheCommit_withoutEclipseLink() throws Exception {
         try (RetryNode node = new RetryNode(Articles.class, Disturbances.class)) {
-            assertThat(save(node, "querying-1").join()).contains("\"version\":1");
-            assertThat(node.log()).as("after a method that flushes").doesNotContain(WARNING);
+            String first = save(node, "querying-0").join();
 
-            assertThat(save(node, "querying-0").join()).contains("\"version\":1");
-            assertThat(node.log()).contains(WARNING);
+            assertThat(save(node, "querying-0").join()).isEqualTo(first).contains("\"version\":1");
+            assertThat(node.log()).doesNotContain(WARNING);
         }
     }
 

@@ -28,11 +28,15 @@ import io.idempotent.internal.support.types.XmlElement;
  * {@code ServerGuaranteeIT}.
  *
  * @param applicationExceptions the declarations, by the class name of the exception
+ * @param mayBindInterceptors whether the file binds an interceptor to any bean, or could not be read
  * @param failure why the file could not be read; empty if it was read or does not exist
  */
-public record EjbDescriptor(Map<String, ApplicationException> applicationExceptions, Optional<String> failure) {
+public record EjbDescriptor(
+        Map<String, ApplicationException> applicationExceptions,
+        boolean mayBindInterceptors,
+        Optional<String> failure) {
     /** The descriptor of a module that has no {@code ejb-jar.xml}. */
-    public static final EjbDescriptor NONE = new EjbDescriptor(Map.of(), Optional.empty());
+    public static final EjbDescriptor NONE = new EjbDescriptor(Map.of(), false, Optional.empty());
 
     /** Matches the URL of a WAR's class directory or of one of its libraries. Group 1 is the root of the WAR. */
     private static final Pattern IN_WAR = Pattern.compile("(.*/)WEB-INF/(?:classes!?|lib/[^/]+)/");
@@ -45,11 +49,6 @@ public record EjbDescriptor(Map<String, ApplicationException> applicationExcepti
         return find(beanClass).orElse(NONE);
     }
 
-    /** Returns whether the module that contains the bean class has a descriptor, or the search for one has failed. */
-    public static boolean mayExist(Class<?> beanClass) {
-        return find(beanClass).isPresent();
-    }
-
     private static Optional<EjbDescriptor> find(Class<?> beanClass) {
         try {
             for (String location : locations(beanClass)) {
@@ -60,7 +59,7 @@ public record EjbDescriptor(Map<String, ApplicationException> applicationExcepti
             }
             return Optional.empty();
         } catch (IOException | XMLStreamException | IllegalArgumentException unreadable) {
-            return Optional.of(new EjbDescriptor(Map.of(), Optional.of(unreadable.toString())));
+            return Optional.of(new EjbDescriptor(Map.of(), true, Optional.of(unreadable.toString())));
         }
     }
 
@@ -103,7 +102,9 @@ public record EjbDescriptor(Map<String, ApplicationException> applicationExcepti
         file.setUseCaches(false);
         try (InputStream content = file.getInputStream()) {
             XmlElement descriptor = XmlElement.parse(content.readAllBytes());
-            return Optional.of(new EjbDescriptor(findDeclarations(descriptor), Optional.empty()));
+            boolean bindsInterceptors =
+                    descriptor.descendants("interceptor-binding").findAny().isPresent();
+            return Optional.of(new EjbDescriptor(findDeclarations(descriptor), bindsInterceptors, Optional.empty()));
         } catch (FileNotFoundException | NoSuchFileException absent) {
             return Optional.empty();
         }

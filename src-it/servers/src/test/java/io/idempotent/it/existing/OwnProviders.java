@@ -14,7 +14,6 @@ import org.assertj.core.api.SoftAssertions;
 import org.jboss.shrinkwrap.api.asset.EmptyAsset;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 
-
 /** Checks that each JAX-RS application replays with its own providers, wherever it is deployed. */
 final class OwnProviders {
     private final Deployment twoApplications = war("two", "/two", TwoApplications.class);
