@@ -36,6 +36,7 @@ import io.idempotent.KeyType;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.WhenInProgress;
 import io.idempotent.jaxrs.IdempotencyExceptionMapper;
+import io.idempotent.jaxrs.RepeatableProvider;
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.testing.Eventually;
@@ -76,6 +77,7 @@ public class StoredRejectionTest {
 
     @Interceptor
     @ReservesAfterCommit
+    @RepeatableProvider
     @Priority(Interceptor.Priority.PLATFORM_BEFORE + 100)
     public static class Reserving {
         @AroundInvoke

@@ -22,6 +22,7 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 
+import io.idempotent.AnonymousAccess;
 import io.idempotent.Idempotent;
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.jaxrs.fixtures.RunningServer;
@@ -46,7 +47,7 @@ class UnstoredResponseTest {
         @POST
         @Path("patient")
         @Transactional
-        @Idempotent(name = "unstored-patient", key = "#{number}")
+        @Idempotent(name = "unstored-patient", key = "#{number}", anonymous = AnonymousAccess.ALLOW)
         public String patient(String number) {
             return UUID.randomUUID().toString();
         }
@@ -54,7 +55,12 @@ class UnstoredResponseTest {
         @POST
         @Path("brief")
         @Transactional
-        @Idempotent(name = "unstored-brief", key = "#{number}", lease = "PT5S", maximumHold = "PT5S")
+        @Idempotent(
+                name = "unstored-brief",
+                key = "#{number}",
+                lease = "PT5S",
+                maximumHold = "PT5S",
+                anonymous = AnonymousAccess.ALLOW)
         public String brief(String number) {
             return number;
         }
