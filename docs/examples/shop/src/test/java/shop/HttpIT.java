@@ -208,7 +208,7 @@ class HttpIT extends AbstractShopIT {
 
                 {"price":100}
                 """);
-        assertProblem(409, "not-allowed", postAs(SAM, "quotes/SO-7", ""));
+        assertProblem(403, "not-allowed", postAs(SAM, "quotes/SO-7", ""));
 
         assertThat(database.storedResults())
                 .as("the commit, and then the sent response")
