@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios.tasks;
 
+import io.idempotent.AnonymousAccess;
 import java.util.List;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -125,7 +126,7 @@ public abstract class TaskResource {
     @Path("tasks/BEAN/PARAM")
     @ApplicationScoped
     @Transactional
-    @Idempotent(key = "#{title}", whenInProgress = WhenInProgress.WAIT, waitLimit = TaskResource.WAIT_LIMIT)
+    @Idempotent(key = "#{title}", whenInProgress = WhenInProgress.WAIT, waitLimit = TaskResource.WAIT_LIMIT, anonymous = AnonymousAccess.ALLOW)
     public static class ParamBean extends TaskResource {}
 
     @Path("tasks/BEAN/OPTIONAL_PARAM")
@@ -135,6 +136,6 @@ public abstract class TaskResource {
             type = KeyType.OPTIONAL_PARAM,
             key = "#{title}",
             whenInProgress = WhenInProgress.WAIT,
-            waitLimit = TaskResource.WAIT_LIMIT)
+            waitLimit = TaskResource.WAIT_LIMIT, anonymous = AnonymousAccess.ALLOW)
     public static class OptionalParamBean extends TaskResource {}
 }

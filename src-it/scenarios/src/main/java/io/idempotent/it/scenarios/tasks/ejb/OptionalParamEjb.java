@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios.tasks.ejb;
 
+import io.idempotent.AnonymousAccess;
 import jakarta.ejb.Stateless;
 import jakarta.ws.rs.Path;
 
@@ -17,5 +18,5 @@ import io.idempotent.it.scenarios.tasks.TaskResource;
         type = KeyType.OPTIONAL_PARAM,
         key = "#{title}",
         whenInProgress = WhenInProgress.WAIT,
-        waitLimit = TaskResource.WAIT_LIMIT)
+        waitLimit = TaskResource.WAIT_LIMIT, anonymous = AnonymousAccess.ALLOW)
 public class OptionalParamEjb extends TaskResource {}
