@@ -33,7 +33,7 @@ public class Refunds {
     }
 
     @Secured
-    @Idempotent(key = "#{order}")
+    @Idempotent(key = "#{order}", shared = true)
     public String refund(String order) {
         return order;
     }
