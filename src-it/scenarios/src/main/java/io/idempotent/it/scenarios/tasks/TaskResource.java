@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios.tasks;
 
-import io.idempotent.AnonymousAccess;
 import java.util.List;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -15,6 +14,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 
+import io.idempotent.AnonymousAccess;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.WhenInProgress;
@@ -126,7 +126,11 @@ public abstract class TaskResource {
     @Path("tasks/BEAN/PARAM")
     @ApplicationScoped
     @Transactional
-    @Idempotent(key = "#{title}", whenInProgress = WhenInProgress.WAIT, waitLimit = TaskResource.WAIT_LIMIT, anonymous = AnonymousAccess.ALLOW)
+    @Idempotent(
+            key = "#{title}",
+            whenInProgress = WhenInProgress.WAIT,
+            waitLimit = TaskResource.WAIT_LIMIT,
+            anonymous = AnonymousAccess.ALLOW)
     public static class ParamBean extends TaskResource {}
 
     @Path("tasks/BEAN/OPTIONAL_PARAM")
@@ -136,6 +140,7 @@ public abstract class TaskResource {
             type = KeyType.OPTIONAL_PARAM,
             key = "#{title}",
             whenInProgress = WhenInProgress.WAIT,
-            waitLimit = TaskResource.WAIT_LIMIT, anonymous = AnonymousAccess.ALLOW)
+            waitLimit = TaskResource.WAIT_LIMIT,
+            anonymous = AnonymousAccess.ALLOW)
     public static class OptionalParamBean extends TaskResource {}
 }

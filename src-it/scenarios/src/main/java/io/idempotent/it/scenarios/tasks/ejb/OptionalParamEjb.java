@@ -2,10 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios.tasks.ejb;
 
-import io.idempotent.AnonymousAccess;
 import jakarta.ejb.Stateless;
 import jakarta.ws.rs.Path;
 
+import io.idempotent.AnonymousAccess;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.WhenInProgress;
@@ -18,5 +18,6 @@ import io.idempotent.it.scenarios.tasks.TaskResource;
         type = KeyType.OPTIONAL_PARAM,
         key = "#{title}",
         whenInProgress = WhenInProgress.WAIT,
-        waitLimit = TaskResource.WAIT_LIMIT, anonymous = AnonymousAccess.ALLOW)
+        waitLimit = TaskResource.WAIT_LIMIT,
+        anonymous = AnonymousAccess.ALLOW)
 public class OptionalParamEjb extends TaskResource {}

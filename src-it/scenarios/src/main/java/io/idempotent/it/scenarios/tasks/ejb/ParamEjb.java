@@ -2,10 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios.tasks.ejb;
 
-import io.idempotent.AnonymousAccess;
 import jakarta.ejb.Stateless;
 import jakarta.ws.rs.Path;
 
+import io.idempotent.AnonymousAccess;
 import io.idempotent.Idempotent;
 import io.idempotent.WhenInProgress;
 import io.idempotent.it.scenarios.tasks.TaskResource;
@@ -13,5 +13,9 @@ import io.idempotent.it.scenarios.tasks.TaskResource;
 /** Serves the tasks as an EJB, with the key type {@code PARAM}. */
 @Path("tasks/EJB/PARAM")
 @Stateless
-@Idempotent(key = "#{title}", whenInProgress = WhenInProgress.WAIT, waitLimit = TaskResource.WAIT_LIMIT, anonymous = AnonymousAccess.ALLOW)
+@Idempotent(
+        key = "#{title}",
+        whenInProgress = WhenInProgress.WAIT,
+        waitLimit = TaskResource.WAIT_LIMIT,
+        anonymous = AnonymousAccess.ALLOW)
 public class ParamEjb extends TaskResource {}
