@@ -62,6 +62,11 @@ final class DuplicateMoments {
         boolean hasLazyList() {
             return name().startsWith("LAZY_LIST");
         }
+
+        /** {@link #FILTERED} has an undeclared filter, and a declared provider could get no copy of {@link #GETTERS}. */
+        boolean isStoredByCommit() {
+            return this != FILTERED && this != GETTERS;
+        }
     }
 
     /** What the method writes. All values but the first two change an element of a lazy list, as {@code Board.Edit} does. */
@@ -149,7 +154,7 @@ final class DuplicateMoments {
         compare(call, Moment.DURING_THE_METHOD, duringMethod.join());
         compare(call, Moment.BETWEEN_COMMIT_AND_RESPONSE, beforeResponse);
         compare(call, Moment.AFTER_THE_RESPONSE, send(request, "duplicate").join());
-        boolean needsTwoCommits = !one.key().isFromArguments() && one.result() != Result.FILTERED;
+        boolean needsTwoCommits = !one.key().isFromArguments() && one.result().isStoredByCommit();
         if (needsTwoCommits && !tables.readNewestRecord().equals(record)) {
             breaches.add(one + ": the request committed a third time");
         }
@@ -265,7 +270,8 @@ final class DuplicateMoments {
                 return !isInProgress(latest.get());
             });
         }
-        if (!latest.get().equals(call.response())) {
+        boolean mayBeGone = moment == Moment.AFTER_A_CRASH && !call.request().of().result().isStoredByCommit();
+        if (!latest.get().equals(call.response()) && !(mayBeGone && latest.get().contains("answer-gone"))) {
             breaches.add(call.request().of() + ", " + moment + ": got " + latest + " instead of " + call.response());
         }
     }

@@ -257,10 +257,10 @@ class WildFlyIT extends RedeploySuite {
     @Order(9)
     @DisplayName("EAR in the default layout")
     void defaultEarLayout() throws Exception {
-        Ear.assertDefaultLayoutDeduplicates(server(), DEFAULT_DATABASE);
-        Deployment lateCheck =
-                Ear.inDefaultLayout("late", DEFAULT_DATABASE, Ear.WebModule.SKINNY, Refunds.class.getNestMembers());
-        server().assertRejects(lateCheck.war(), "IDEMPOTENT-158 " + Refunds.class.getName());
+        Ear.assertDefaultLayoutDeduplicates(server(), DEFAULT_DATABASE, Refunds.class.getNestMembers());
+        assertThat(server().log().lines().filter(line -> line.matches(".*IDEMPOTENT-15\\d .*\\.module\\..*")))
+                .isNotEmpty()
+                .allMatch(line -> line.contains("IDEMPOTENT-158 " + Refunds.class.getName()));
         server().assertRejects(
                         Ear.inDefaultLayout("fat", DEFAULT_DATABASE, Ear.WebModule.FAT)
                                 .war(),
