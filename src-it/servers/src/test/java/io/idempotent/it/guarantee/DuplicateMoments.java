@@ -270,7 +270,8 @@ final class DuplicateMoments {
                 return !isInProgress(latest.get());
             });
         }
-        boolean mayBeGone = moment == Moment.AFTER_A_CRASH && !call.request().of().result().isStoredByCommit();
+        boolean mayBeGone =
+                moment == Moment.AFTER_A_CRASH && !call.request().of().result().isStoredByCommit();
         if (!latest.get().equals(call.response()) && !(mayBeGone && latest.get().contains("answer-gone"))) {
             breaches.add(call.request().of() + ", " + moment + ": got " + latest + " instead of " + call.response());
         }
