@@ -5,11 +5,12 @@ package io.idempotent.testing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Everything that is started here listens on this machine alone. */
@@ -21,7 +22,8 @@ public final class Loopback {
 
     private static final int END_OF_PORTS = 21_000;
 
-    private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
+    /** The UDP socket with the same number marks a port as given, also for the test processes that run beside this one. */
+    private static final Queue<DatagramSocket> GIVEN = new ConcurrentLinkedQueue<>();
 
     private Loopback() {}
 
@@ -38,9 +40,19 @@ public final class Loopback {
     public static int freePort() {
         return ThreadLocalRandom.current()
                 .ints(END_OF_PORTS - FIRST_PORT, FIRST_PORT, END_OF_PORTS)
-                .filter(port -> GIVEN.add(port) && isFree(port))
+                .filter(port -> markAsGiven(port) && isFree(port))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    private static boolean markAsGiven(int port) {
+        try {
+            return GIVEN.add(new DatagramSocket(port, address()));
+        } catch (BindException given) {
+            return false;
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 
     static boolean isFree(int port) {
