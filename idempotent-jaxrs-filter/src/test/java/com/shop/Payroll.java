@@ -179,7 +179,11 @@ public abstract class Payroll {
     @Path("payroll/argument")
     @ApplicationScoped
     @Transactional
-    @Idempotent(key = "#{id}", replayOn = Declined.class, shared = true)
+    @Idempotent(
+            key = "#{id}",
+            replayOn = Declined.class,
+            shared = true,
+            payload = {})
     public static class ByArgument extends Payroll {}
 
     @Path("payroll/async")

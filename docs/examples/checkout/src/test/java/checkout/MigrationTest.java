@@ -91,7 +91,12 @@ class MigrationTest extends WithSimulatedProvider {
             return provider.charge(context.childKey("card"), order, 0, 100, card);
         }
 
-        @Idempotent(name = "old-refund", key = "#{number}", recovery = Recovery.RECONCILE, childKeys = "refund")
+        @Idempotent(
+                name = "old-refund",
+                key = "#{number}",
+                payload = {},
+                recovery = Recovery.RECONCILE,
+                childKeys = "refund")
         Refund refundByNumber(String charge, String number) {
             return provider.refund(context.childKey("refund"), charge, number, 20);
         }
@@ -113,7 +118,10 @@ class MigrationTest extends WithSimulatedProvider {
         Desk desk;
 
         @Transactional
-        @Idempotent(name = "event", key = "#{event}")
+        @Idempotent(
+                name = "event",
+                key = "#{event}",
+                payload = {})
         void receive(String event, Charge charge) {
             if (charge.status() == Status.PAID) {
                 desk.bookUnlessInLedger(charge);

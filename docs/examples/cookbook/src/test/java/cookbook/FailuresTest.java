@@ -160,7 +160,11 @@ class FailuresTest {
             return "would work";
         }
 
-        @Idempotent(name = "pending-stage", key = "#{order}", recovery = Recovery.RETRY)
+        @Idempotent(
+                name = "pending-stage",
+                key = "#{order}",
+                payload = {},
+                recovery = Recovery.RETRY)
         public CompletionStage<String> await(String order, CompletionStage<String> reply) {
             IdempotencyContext captured = context.capture();
             return reply.thenApply(text -> {

@@ -6,7 +6,6 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.ForbiddenException;
-import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -36,14 +35,11 @@ public class AuditResource {
     @POST
     @Path("in-service")
     @OldAudit.Binding
-    public void inService(
-            @QueryParam("order") String order,
-            @QueryParam("forbidden") boolean forbidden,
-            @HeaderParam("Idempotency-Key") String key) {
+    public void inService(@QueryParam("order") String order, @QueryParam("forbidden") boolean forbidden) {
         if (forbidden) {
             throw new ForbiddenException();
         }
-        orders.issueCoupon(key, order);
+        orders.issueCoupon(order);
     }
 
     @POST

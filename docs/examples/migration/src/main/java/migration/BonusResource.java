@@ -6,7 +6,6 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.ForbiddenException;
-import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -67,11 +66,8 @@ public class BonusResource {
 
     @POST
     @Path("in-service")
-    public void inService(
-            @QueryParam("order") String order,
-            @QueryParam("points") int points,
-            @HeaderParam("Idempotency-Key") String key) {
-        orders.place(key, order);
+    public void inService(@QueryParam("order") String order, @QueryParam("points") int points) {
+        orders.place(order);
         try {
             bonus.add(order, points);
         } catch (IllegalArgumentException rejected) {
@@ -81,9 +77,8 @@ public class BonusResource {
 
     @POST
     @Path("in-service-requires-new")
-    public void inServiceWithRequiresNew(
-            @QueryParam("order") String order, @HeaderParam("Idempotency-Key") String key) {
-        orders.place(key, order);
+    public void inServiceWithRequiresNew(@QueryParam("order") String order) {
+        orders.place(order);
         bonus.addInNewTransaction(order, 1);
     }
 

@@ -5,7 +5,6 @@ package migration;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
-import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -36,8 +35,8 @@ public class CatalogResource {
 
     @POST
     @Path("in-service")
-    public void inService(@QueryParam("order") String order, @HeaderParam("Idempotency-Key") String key) {
-        orders.addEntry(key, order, "placed for " + catalog.price());
+    public void inService(@QueryParam("order") String order) {
+        orders.addEntry(order, "placed for " + catalog.price());
     }
 
     @POST

@@ -5,7 +5,6 @@ package migration;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
-import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -43,8 +42,8 @@ public class DeclineResource {
 
     @POST
     @Path("in-service")
-    public Response inService(@QueryParam("order") String order, @HeaderParam("Idempotency-Key") String key) {
-        orders.addEntry(key, order, "declined");
+    public Response inService(@QueryParam("order") String order) {
+        orders.addEntry(order, "declined");
         return Response.serverError().build();
     }
 

@@ -8,7 +8,6 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
-import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -65,9 +64,8 @@ public class EventResource {
 
     @POST
     @Path("in-service")
-    public void inService(
-            @QueryParam("order") String order, @QueryParam("via") Via via, @HeaderParam("Idempotency-Key") String key) {
-        orders.place(key, order);
+    public void inService(@QueryParam("order") String order, @QueryParam("via") Via via) {
+        orders.place(order);
         startBilling(order, via);
         billing.letRunFirst(order, 50);
     }

@@ -9,7 +9,6 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.PersistenceException;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.ClientErrorException;
-import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -57,9 +56,9 @@ public class FlushResource {
 
     @POST
     @Path("in-service")
-    public void inService(@QueryParam("order") String order, @HeaderParam("Idempotency-Key") String key) {
+    public void inService(@QueryParam("order") String order) {
         try {
-            orders.issueCoupon(key, order);
+            orders.issueCoupon(order);
         } catch (IdempotencyException rejection) {
             throw rejection;
         } catch (Exception conflict) {
@@ -110,8 +109,8 @@ public class FlushResource {
 
     @POST
     @Path("version-in-service")
-    public int versionInService(@QueryParam("order") String order, @HeaderParam("Idempotency-Key") String key) {
-        return orders.useCoupon(key, order).version;
+    public int versionInService(@QueryParam("order") String order) {
+        return orders.useCoupon(order).version;
     }
 
     @POST

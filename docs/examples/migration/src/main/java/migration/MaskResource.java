@@ -7,7 +7,6 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
-import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -48,8 +47,8 @@ public class MaskResource {
 
     @POST
     @Path("in-service")
-    public String inService(@QueryParam("order") String order, @HeaderParam("Idempotency-Key") String key) {
-        Entry entry = orders.place(key, order);
+    public String inService(@QueryParam("order") String order) {
+        Entry entry = orders.place(order);
         entry.text = "***";
         return entry.text;
     }

@@ -4,7 +4,6 @@ package migration;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -19,7 +18,7 @@ public class OrderResource {
     OrderService orders;
 
     @POST
-    public String place(@HeaderParam("Idempotency-Key") String key, @QueryParam("order") String order) {
-        return orders.place(key, order).id;
+    public String place(@QueryParam("order") String order) {
+        return orders.place(order).id;
     }
 }

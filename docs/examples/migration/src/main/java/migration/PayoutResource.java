@@ -6,7 +6,6 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.ForbiddenException;
-import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
@@ -55,15 +54,12 @@ public class PayoutResource {
 
     @POST
     @Path("in-service")
-    public void inService(
-            @QueryParam("order") String order,
-            @QueryParam("amount") long amount,
-            @HeaderParam("Idempotency-Key") String key) {
+    public void inService(@QueryParam("order") String order, @QueryParam("amount") long amount) {
         if (amount > LIMIT) {
-            orders.addEntry(key, order, "held");
+            orders.addEntry(order, "held");
             throw new ForbiddenException();
         }
-        orders.addEntry(key, order, "paid");
+        orders.addEntry(order, "paid");
     }
 
     @POST

@@ -50,7 +50,12 @@ public class Orders {
 
     /** There is no payload, because every resubmission needs the receipt, even with an empty or changed basket. */
     @Transactional
-    @Idempotent(name = "place-basket", key = "#{basket.id}", whenInProgress = WhenInProgress.WAIT, waitLimit = "20s")
+    @Idempotent(
+            name = "place-basket",
+            key = "#{basket.id}",
+            payload = {},
+            whenInProgress = WhenInProgress.WAIT,
+            waitLimit = "20s")
     public Receipt placeBasket(Basket.Snapshot basket, String address) {
         if (basket.quantities().isEmpty()) {
             throw new EmptyBasketException();

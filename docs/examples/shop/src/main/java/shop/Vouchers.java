@@ -15,7 +15,7 @@ public class Vouchers {
     @Inject
     Ledger ledger;
 
-    @Idempotent(name = "redeem-voucher", key = "#{code}")
+    @Idempotent(name = "redeem-voucher", key = "#{code}", payload = "#{account}")
     public void redeem(String code, String account) {
         ledger.add(account, BigDecimal.TEN);
     }

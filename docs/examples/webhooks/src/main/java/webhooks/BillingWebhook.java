@@ -55,7 +55,11 @@ public class BillingWebhook {
     @Signed
     @Consumes("application/json")
     @Transactional
-    @Idempotent(name = "billing-event", key = "#{id}", anonymous = AnonymousAccess.ALLOW, retention = "35d")
+    @Idempotent(
+            name = "billing-event",
+            key = "#{id}",
+            payload = {},
+            anonymous = AnonymousAccess.ALLOW)
     public Response receive(@HeaderParam("webhook-id") String id, JsonObject event) {
         // Each type of event has other data, so only this type is read as an invoice.
         if (event.getString("type").equals("invoice.paid")) {

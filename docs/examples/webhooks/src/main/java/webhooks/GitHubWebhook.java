@@ -57,8 +57,8 @@ public class GitHubWebhook {
     @Idempotent(
             name = "github-delivery",
             key = {"#{hookId}", "#{deliveryId}"},
-            anonymous = AnonymousAccess.ALLOW,
-            retention = "35d")
+            payload = {},
+            anonymous = AnonymousAccess.ALLOW)
     public Response receive(
             @HeaderParam("X-GitHub-Hook-ID") String hookId,
             @HeaderParam("X-GitHub-Delivery") String deliveryId,

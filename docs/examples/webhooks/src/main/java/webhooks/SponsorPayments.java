@@ -20,7 +20,7 @@ public class SponsorPayments {
     @Idempotent(
             name = "github-payment",
             key = {"#{deliveryId}", "#{sponsorship}"},
-            retention = "35d")
+            payload = "#{cents}")
     public void book(String deliveryId, String sponsorship, int cents) {
         ledger.add(sponsorship, BigDecimal.valueOf(cents, 2));
     }

@@ -19,7 +19,10 @@ public class Sponsorships {
     SponsorPayments payments;
 
     @Transactional
-    @Idempotent(name = "github-work", key = "#{deliveryId}", retention = "35d")
+    @Idempotent(
+            name = "github-work",
+            key = "#{deliveryId}",
+            payload = {})
     public void process(String deliveryId, String json) {
         JsonObject event = Json.createReader(new StringReader(json)).readObject();
         if (event.containsKey("sponsorship") && event.getString("action").equals("created")) {

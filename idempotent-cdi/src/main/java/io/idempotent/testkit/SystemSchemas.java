@@ -9,6 +9,8 @@ import java.sql.Statement;
 import java.util.HashSet;
 import java.util.Set;
 
+import io.idempotent.internal.store.sql.CurrentSchema;
+
 /**
  * Names the schemas that belong to the database itself, if its driver lists their tables as ordinary ones. Reading only
  * the connection's schema would be simpler, but would miss a repeated write to a table that another user owns.
@@ -34,7 +36,7 @@ final class SystemSchemas {
                 schemas.add(users.getString(1));
             }
         }
-        schemas.remove(connection.getSchema());
+        schemas.remove(CurrentSchema.of(connection));
         return schemas;
     }
 }

@@ -33,13 +33,23 @@ public class BookingService {
     }
 
     @Transactional
-    @Idempotent(name = "wait", key = "#{order}", whenInProgress = WhenInProgress.WAIT, waitLimit = "PT20S")
+    @Idempotent(
+            name = "wait",
+            key = "#{order}",
+            whenInProgress = WhenInProgress.WAIT,
+            waitLimit = "PT20S",
+            payload = {})
     public Receipt bookWaiting(String order, BigDecimal amount) throws Exception {
         return booked(order, amount);
     }
 
     @Transactional
-    @Idempotent(name = "wait-shortly", key = "#{order}", whenInProgress = WhenInProgress.WAIT, waitLimit = "PT0.1S")
+    @Idempotent(
+            name = "wait-shortly",
+            key = "#{order}",
+            whenInProgress = WhenInProgress.WAIT,
+            waitLimit = "PT0.1S",
+            payload = {})
     public Receipt bookWaitingShortly(String order, BigDecimal amount) throws Exception {
         return booked(order, amount);
     }
@@ -90,7 +100,10 @@ public class BookingService {
     }
 
     @Transactional
-    @Idempotent(name = "maybe", key = "#{order}")
+    @Idempotent(
+            name = "maybe",
+            key = "#{order}",
+            payload = {})
     public Optional<Receipt> maybe(String order, boolean present) throws Exception {
         Receipt receipt = booked(order, BigDecimal.ONE);
         return present ? Optional.of(receipt) : Optional.empty();
@@ -103,7 +116,10 @@ public class BookingService {
     }
 
     @Transactional
-    @Idempotent(name = "text", key = "#{order}")
+    @Idempotent(
+            name = "text",
+            key = "#{order}",
+            payload = {})
     public String text(String order, int length) throws Exception {
         booked(order, BigDecimal.ONE);
         return "x".repeat(length);

@@ -59,7 +59,13 @@ public class ChargeDesk {
         return charged(order);
     }
 
-    @Idempotent(name = STAGED, key = "#{order}", recovery = Recovery.RECONCILE, lease = "PT1S", maximumHold = "PT1S")
+    @Idempotent(
+            name = STAGED,
+            key = "#{order}",
+            recovery = Recovery.RECONCILE,
+            lease = "PT1S",
+            maximumHold = "PT1S",
+            payload = {})
     public CompletionStage<Receipt> chargeLater(String order, CompletionStage<Receipt> outcome) {
         return outcome;
     }
@@ -71,7 +77,8 @@ public class ChargeDesk {
             key = "#{order}",
             recovery = Recovery.RECONCILE,
             lease = "PT1S",
-            maximumHold = "PT1S")
+            maximumHold = "PT1S",
+            payload = {})
     public CompletionStage<Receipt> chargeLaterIfAllowed(String order, CompletionStage<Receipt> outcome)
             throws Exception {
         charged(order);

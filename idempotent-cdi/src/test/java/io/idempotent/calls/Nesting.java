@@ -31,7 +31,10 @@ public class Nesting {
     }
 
     @Transactional
-    @Idempotent(name = "inner", key = "#{order}")
+    @Idempotent(
+            name = "inner",
+            key = "#{order}",
+            payload = {})
     public void inner(String order, int more) throws Exception {
         if (more > 0) {
             self.inner(order, more - 1);

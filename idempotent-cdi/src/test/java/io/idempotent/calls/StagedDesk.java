@@ -17,7 +17,12 @@ public class StagedDesk {
     @Inject
     Ledger ledger;
 
-    @Idempotent(name = "staged", key = "#{order}", recovery = Recovery.RETRY, replayOn = CheckedBusinessException.class)
+    @Idempotent(
+            name = "staged",
+            key = "#{order}",
+            recovery = Recovery.RETRY,
+            replayOn = CheckedBusinessException.class,
+            payload = {})
     public CompletionStage<Receipt> book(String order, CompletableFuture<Receipt> outcome) throws Exception {
         ledger.add(order);
         return outcome;
@@ -28,14 +33,20 @@ public class StagedDesk {
             key = "#{order}",
             recovery = Recovery.RETRY,
             lease = "PT1S",
-            maximumHold = "PT1S")
+            maximumHold = "PT1S",
+            payload = {})
     public CompletableFuture<Receipt> bookOnAShortLease(String order, CompletableFuture<Receipt> outcome)
             throws Exception {
         ledger.add(order);
         return outcome;
     }
 
-    @Idempotent(name = "staged-renewed", key = "#{order}", recovery = Recovery.RETRY, lease = "PT4S")
+    @Idempotent(
+            name = "staged-renewed",
+            key = "#{order}",
+            recovery = Recovery.RETRY,
+            lease = "PT4S",
+            payload = {})
     public CompletionStage<Receipt> bookOnARenewedLease(String order, CompletableFuture<Receipt> outcome)
             throws Exception {
         ledger.add(order);

@@ -56,7 +56,10 @@ class IndirectCallsTest {
             events.fire(paid);
         }
 
-        @Idempotent(name = "own", key = "#{paid.order}")
+        @Idempotent(
+                name = "own",
+                key = "#{paid.order}",
+                payload = {})
         public void book(@Observes Paid paid, EventMetadata event) {
             assertThat(paid.order().equals("2") || event.getType() == Paid.class)
                     .isTrue();

@@ -408,7 +408,10 @@ class UninterceptedCallsTest {
             return 0;
         }
 
-        @Idempotent(name = "beside", key = "#{order}")
+        @Idempotent(
+                name = "beside",
+                key = "#{order}",
+                payload = {})
         public int pay(String order, long cents) {
             return 1;
         }
@@ -493,7 +496,10 @@ class UninterceptedCallsTest {
         private final AtomicInteger runs = new AtomicInteger();
 
         @Override
-        @Idempotent(name = "recursive", key = "#{order}")
+        @Idempotent(
+                name = "recursive",
+                key = "#{order}",
+                payload = {})
         public int create(String order, int depth) {
             return depth == 0 ? runs.incrementAndGet() : create(order, depth - 1);
         }

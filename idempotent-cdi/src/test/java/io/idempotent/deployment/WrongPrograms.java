@@ -137,7 +137,9 @@ final class WrongPrograms {
         @Idempotent(key = "#{order}")
         public void pay(String order) {}
 
-        @Idempotent(key = "#{order}")
+        @Idempotent(
+                key = "#{order}",
+                payload = {})
         public void pay(String order, String channel) {}
     }
 
@@ -192,7 +194,9 @@ final class WrongPrograms {
         @Idempotent(key = "#order.length()")
         public void call(String order) {}
 
-        @Idempotent(key = {"#{channel}", "notifyId"})
+        @Idempotent(
+                key = {"#{channel}", "notifyId"},
+                payload = {})
         public void half(String channel, String notifyId) {}
     }
 
@@ -320,7 +324,11 @@ final class WrongPrograms {
             return CompletableFuture.completedFuture(order);
         }
 
-        @Idempotent(key = "#{oder}", lease = "soon", replayOn = Coded.class)
+        @Idempotent(
+                key = "#{oder}",
+                lease = "soon",
+                replayOn = Coded.class,
+                payload = {})
         public boolean order(String order) {
             return later(order).isDone();
         }

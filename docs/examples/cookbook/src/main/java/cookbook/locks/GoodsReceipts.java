@@ -27,7 +27,7 @@ public class GoodsReceipts {
     ArticleLock lock;
 
     @Transactional
-    @Idempotent(name = "receive-goods", key = "#{delivery}")
+    @Idempotent(name = "receive-goods", key = "#{delivery}", payload = "#{article}")
     public void receive(String delivery, String article) {
         lock.run(article, () -> warehouse.send("receive " + delivery));
     }

@@ -74,7 +74,10 @@ class RecipesTest {
         IdempotencyContext context;
 
         @Transactional
-        @Idempotent(name = "order", key = "#{id}")
+        @Idempotent(
+                name = "order",
+                key = "#{id}",
+                payload = {})
         public void place(String id, Callee callee) throws SQLException {
             switch (callee) {
                 case REQUIRES_NEW -> stock.addInNewTransaction(id);
@@ -85,7 +88,10 @@ class RecipesTest {
         }
 
         @Transactional
-        @Idempotent(name = "return-if-forged", key = "#{payment}")
+        @Idempotent(
+                name = "return-if-forged",
+                key = "#{payment}",
+                payload = {})
         public void returnIfForged(String payment, String signature) throws SQLException {
             if (signature.equals("valid")) {
                 stock.add(payment);
@@ -93,7 +99,10 @@ class RecipesTest {
         }
 
         @Transactional
-        @Idempotent(name = "throw-if-forged", key = "#{payment}")
+        @Idempotent(
+                name = "throw-if-forged",
+                key = "#{payment}",
+                payload = {})
         public void throwIfForged(String payment, String signature) throws SQLException {
             if (!signature.equals("valid")) {
                 throw new SecurityException();
@@ -108,7 +117,10 @@ class RecipesTest {
         DataSource database;
 
         @Transactional(TxType.REQUIRES_NEW)
-        @Idempotent(name = "reserve-stock", key = "#{key}")
+        @Idempotent(
+                name = "reserve-stock",
+                key = "#{key}",
+                payload = {})
         public void reserve(String key, String article) throws SQLException {
             add(article);
         }

@@ -110,7 +110,10 @@ class ValidationTest {
         Validator validator;
 
         @Transactional
-        @Idempotent(name = "book", key = "#{id}")
+        @Idempotent(
+                name = "book",
+                key = "#{id}",
+                payload = {})
         public void book(String id, @Valid Amount amount) {
             booked.incrementAndGet();
         }

@@ -15,4 +15,9 @@ public interface RequestSender {
 
     /** Returns a text that is equal only for requests with the same URL, headers and client certificate. */
     String describeRequest();
+
+    /** Returns the idempotency key in the request's headers. */
+    default RequestKey key() {
+        return RequestKey.NONE;
+    }
 }

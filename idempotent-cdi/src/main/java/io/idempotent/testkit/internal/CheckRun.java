@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.logging.Filter;
 import java.util.logging.Logger;
 
+import io.idempotent.internal.store.sql.CurrentSchema;
 import io.idempotent.internal.store.sql.Dialect;
 import io.idempotent.internal.store.sql.SqlDatabase;
 import io.idempotent.internal.store.sql.SqlOptions;
@@ -77,7 +78,7 @@ final class CheckRun {
     private String startup() throws SQLException {
         try (Connection connection = pool.borrow()) {
             String schema = connection.getMetaData().supportsSchemasInDataManipulation()
-                    ? connection.getSchema()
+                    ? CurrentSchema.of(connection)
                     : connection.getCatalog();
             new HomeSchema(database.dialect(), Optional.ofNullable(schema), false, warning -> {}).applyTo(database);
         }

@@ -15,6 +15,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.idempotent.internal.store.sql.CurrentSchema;
+
 /** Connections to the scratch schema. They are lent in turn, so that consecutive steps use different sessions. Thread-safe. */
 final class ConnectionPool implements AutoCloseable {
     private final Arguments arguments;
@@ -98,7 +100,7 @@ final class ConnectionPool implements AutoCloseable {
             connection.setCatalog(schema);
         }
         Report.require(
-                schema.equalsIgnoreCase(hasSchemas ? connection.getSchema() : connection.getCatalog()),
+                schema.equalsIgnoreCase(hasSchemas ? CurrentSchema.of(connection) : connection.getCatalog()),
                 "The connection cannot switch to the schema " + schema
                         + ". Create it, or connect as a user whose default schema it is.");
     }

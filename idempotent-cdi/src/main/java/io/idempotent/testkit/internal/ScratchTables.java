@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.idempotent.internal.store.sql.CurrentSchema;
 import io.idempotent.internal.store.sql.Dialect;
 import io.idempotent.internal.store.sql.schema.Catalog;
 import io.idempotent.internal.store.sql.statement.TableNames;
@@ -85,7 +86,8 @@ final class ScratchTables {
     }
 
     private boolean hasClock(Connection connection) throws SQLException {
-        return dialect.name().equals("derby") && new Catalog(connection).hasFunction(connection.getSchema(), clock());
+        return dialect.name().equals("derby")
+                && new Catalog(connection).hasFunction(CurrentSchema.of(connection), clock());
     }
 
     private static boolean isReadable(Connection connection, String table) {

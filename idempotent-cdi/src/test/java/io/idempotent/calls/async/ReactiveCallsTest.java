@@ -125,7 +125,11 @@ class ReactiveCallsTest {
         }
 
         @Wrapped
-        @Idempotent(name = "wrapped", key = "#{order}", recovery = Recovery.RETRY)
+        @Idempotent(
+                name = "wrapped",
+                key = "#{order}",
+                recovery = Recovery.RETRY,
+                payload = {})
         public Uni<String> wrapped(String order, Supplier<Uni<String>> work, Wrapper wrapper) {
             return work.get();
         }
@@ -567,7 +571,7 @@ class ReactiveCallsTest {
 
     /** Quarkus sets this flag at once, but opens the session only at the first query. */
     @Test
-    void transactionalCallerOnAnEventLoop_isWarnedOf_beforeItHasASession() throws Exception {
+    void transactionalCallerOnAnEventLoop_isRejected_beforeItHasASession() throws Exception {
         try (LogBook log = LogBook.open()) {
             get(call(Caller.STAGE_ON_A_LOOP, 1, () -> {
                 loop.putLocal("hibernate.reactive.methodTransactional", true);
@@ -575,7 +579,8 @@ class ReactiveCallsTest {
             }));
             assertThat(log.warnings()).isEmpty();
 
-            get(call(Caller.STAGE_ON_A_LOOP, 1, this::counted));
+            assertThatThrownBy(() -> get(call(Caller.STAGE_ON_A_LOOP, 1, this::counted)))
+                    .hasMessageContaining("IDEMPOTENT-381");
             assertThat(log.warnings()).singleElement().asString().startsWith("IDEMPOTENT-381 ");
         }
     }
@@ -584,7 +589,7 @@ class ReactiveCallsTest {
     public record Session(Object currentTransaction) {}
 
     @Test
-    void reactiveTransaction_isWarnedOf_unlessTheMethodBeginsIt() throws Exception {
+    void reactiveTransaction_isRejected_unlessTheMethodBeginsIt() throws Exception {
         try (LogBook log = LogBook.open()) {
             loop.putLocal("session", new Session(null));
             get(call(Caller.UNI_ON_A_LOOP, 1, () -> {
@@ -593,7 +598,8 @@ class ReactiveCallsTest {
             }));
             assertThat(log.warnings()).isEmpty();
 
-            get(call(Caller.UNI_ON_A_LOOP, 1, this::counted));
+            assertThatThrownBy(() -> get(call(Caller.UNI_ON_A_LOOP, 1, this::counted)))
+                    .hasMessageContaining("IDEMPOTENT-381");
             assertThat(log.warnings()).singleElement().asString().startsWith("IDEMPOTENT-381 ");
         }
     }

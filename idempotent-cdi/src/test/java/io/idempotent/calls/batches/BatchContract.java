@@ -5,7 +5,9 @@ package io.idempotent.calls.batches;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -57,8 +59,17 @@ abstract class BatchContract {
     static final Class<?>[] BEANS = {Ledger.class, EventRecorder.class, CallResultsContract.Inbox.class};
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
+    private static final String COMMITS_FAILURES = "batch-that-commits-failures";
+
     Application application;
     IdempotentOperation<Void> book;
+
+    /** Adds the setting that lets the failure of one operation commit. */
+    static Map<String, String> settings(Map<String, String> ofStore) {
+        Map<String, String> settings = new HashMap<>(ofStore);
+        settings.put("idempotent.suppress-checks", COMMITS_FAILURES + ":171");
+        return settings;
+    }
 
     @BeforeEach
     void define() {
@@ -350,6 +361,7 @@ abstract class BatchContract {
 
     @Test
     void storedFailure_isNotPassedOver() throws Exception {
+        book = application.bean(Idempotency.class).operation(COMMITS_FAILURES).build();
         transaction().begin();
         assertThatThrownBy(() -> book.key("b").run(() -> {
                     throw new Exception("commits");

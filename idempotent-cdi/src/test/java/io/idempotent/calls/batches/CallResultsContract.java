@@ -68,7 +68,8 @@ abstract class CallResultsContract extends BatchContract {
                 type = KeyType.OPTIONAL_PARAM,
                 key = "#{id}",
                 whenInProgress = WhenInProgress.SKIP,
-                recovery = Recovery.RETRY)
+                recovery = Recovery.RETRY,
+                payload = {})
         public CompletionStage<Optional<String>> later(String id, CompletionStage<String> work) {
             return work.thenApply(Optional::of);
         }

@@ -40,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class CustomStoreBatchTest extends CallResultsContract {
     @BeforeAll
     void start() {
-        application = StoreKind.CUSTOM.deploy(BEANS).application();
+        application = StoreKind.CUSTOM.deploy(settings(Map.of()), BEANS).application();
     }
 
     @AfterAll

@@ -48,7 +48,8 @@ class DeferredBatchTest extends CallResultsContract {
     void start() {
         application = Application.start(
                 database,
-                Map.of("idempotent.datasource", "default", "idempotent.sql.deferred-batch-completion", "true"),
+                settings(
+                        Map.of("idempotent.datasource", "default", "idempotent.sql.deferred-batch-completion", "true")),
                 BEANS);
         application.execute(Ledger.table(database));
     }

@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.batches;
 
+import java.util.Map;
+
 import io.idempotent.calls.StoreKind;
 import io.idempotent.testkit.Deliveries;
 import io.idempotent.testkit.TestRecords;
@@ -17,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class MemoryBatchTest extends CallResultsContract {
     @BeforeAll
     void start() {
-        application = StoreKind.MEMORY.deploy(BEANS).application();
+        application = StoreKind.MEMORY.deploy(settings(Map.of()), BEANS).application();
     }
 
     @AfterAll

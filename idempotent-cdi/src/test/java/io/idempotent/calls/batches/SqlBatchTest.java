@@ -28,7 +28,7 @@ class SqlBatchTest extends CallResultsContract {
 
     @BeforeParameterizedClassInvocation(injectArguments = false)
     void start() {
-        application = Application.start(database, Map.of("idempotent.datasource", "default"), BEANS);
+        application = Application.start(database, settings(Map.of("idempotent.datasource", "default")), BEANS);
         application.execute(Ledger.table(database));
     }
 
@@ -86,7 +86,7 @@ class SqlBatchTest extends CallResultsContract {
 
     @Test
     void keysOfAnyCharacters_areClaimed() throws Exception {
-        String[] orders = {"NULL", "a,b", "{\"x\\}", "\u00e4\ud83d\ude00", "'"};
+        String[] orders = {"NULL,NULL", "a,b", "{\"x\\}", "\u00e4\ud83d\ude00", "'"};
 
         assertThat(book.runBatch(List.of(orders), book::key, order -> {})).containsExactly(orders);
         assertThat(batch(orders)).isEmpty();

@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.batches;
 
+import java.util.Map;
+
 import io.idempotent.Durability;
 import io.idempotent.calls.StoreKind;
 import org.junit.jupiter.api.AfterAll;
@@ -19,7 +21,7 @@ class TieredBatchTest extends CallResultsContract {
 
     @BeforeAll
     void start() {
-        deployed = StoreKind.TIERED.deploy(BEANS);
+        deployed = StoreKind.TIERED.deploy(settings(Map.of()), BEANS);
         application = deployed.application();
     }
 

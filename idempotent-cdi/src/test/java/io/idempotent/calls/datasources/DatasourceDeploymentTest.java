@@ -331,20 +331,20 @@ class DatasourceDeploymentTest {
     }
 
     @Test
-    void movedOperation_isWarnedOf_untilItIsRestoredOrSuppressed() {
+    void movedOperation_isRejected_untilItIsRestoredOrSuppressed() {
         assertThat(release(Map.of())).isEmpty();
 
         for (int startup = 0; startup < 2; startup++) {
-            assertThat(release(lendingIn("loans")))
-                    .singleElement()
-                    .asString()
-                    .contains("IDEMPOTENT-623 operation 'lend'", "to the datasource 'loans'", "left in 'books'");
+            assertThatThrownBy(() -> release(lendingIn("loans")))
+                    .hasMessageContainingAll(
+                            "IDEMPOTENT-623 operation 'lend'", "to the datasource 'loans'", "left in 'books'");
         }
         assertThat(release(lendingIn("loans", "idempotent.suppress-checks", "lend:623")))
                 .isEmpty();
 
         // The application no longer opens the database in which the operation has run meanwhile.
-        assertThat(release(Map.of())).singleElement().asString().contains("IDEMPOTENT-380", "the datasource");
+        assertThatThrownBy(() -> release(Map.of())).hasMessageContainingAll("IDEMPOTENT-380", "the datasource");
+        assertThat(release(Map.of("idempotent.suppress-checks", "lend:380"))).isEmpty();
         assertThat(release(Map.of())).isEmpty();
     }
 
@@ -359,7 +359,7 @@ class DatasourceDeploymentTest {
     }
 
     @Test
-    void movedProgrammaticOperation_isWarnedOf() throws Exception {
+    void movedProgrammaticOperation_isRejected() throws Exception {
         try (Application application = Pools.start(Map.of())) {
             application
                     .bean(Idempotency.class)
@@ -368,15 +368,12 @@ class DatasourceDeploymentTest {
                     .key("1")
                     .run(() -> {});
         }
-        try (LogBook log = LogBook.open();
-                Application application = Pools.start(Map.of())) {
-            application
-                    .bean(Idempotency.class)
-                    .operation("import")
-                    .datasource("loans")
-                    .build();
+        try (Application application = Pools.start(Map.of())) {
+            OperationBuilder<Void> moved =
+                    application.bean(Idempotency.class).operation("import").datasource("loans");
 
-            assertThat(log.warnings()).singleElement().asString().contains("IDEMPOTENT-623 operation 'import'");
+            assertThatThrownBy(moved::build).hasMessageContaining("IDEMPOTENT-623 operation 'import'");
+            assertThatThrownBy(moved::build).hasMessageContaining("IDEMPOTENT-623");
         }
     }
 
@@ -420,20 +417,20 @@ class DatasourceDeploymentTest {
             try (Application application = Pools.start(lendingIn("books", address, redis.address()), Desk.class)) {
                 first = application.bean(Desk.class).lend("1");
             }
-            try (Application application = Pools.start(lendingIn("loans", address, redis.address()), Desk.class)) {
+            try (Application application = Pools.start(
+                    lendingIn("loans", address, redis.address(), "idempotent.suppress-checks", "*:623"), Desk.class)) {
                 Desk moved = application.bean(Desk.class);
                 assertThat(moved.lend("1")).isNotEqualTo(first).isEqualTo(moved.lend("1"));
                 assertThat(loans.records("lend")).isOne();
             }
             Map<String, String> settings = Map.of("idempotent.datasource", "", address, redis.address());
-            try (LogBook log = LogBook.open()) {
-                Pools.start(settings, Desk.class, Shelf.class, Cache.class).close();
-                assertThat(log.warnings())
-                        .filteredOn(line -> line.contains("IDEMPOTENT-624"))
-                        .singleElement()
-                        .asString()
-                        .contains("#lend", "its records do not commit with its writes", "set durability = VOLATILE");
-            }
+            assertThatThrownBy(() -> Pools.start(settings, Desk.class, Shelf.class, Cache.class)
+                            .close())
+                    .hasMessageContainingAll(
+                            "IDEMPOTENT-624",
+                            "#lend",
+                            "its records do not commit with its writes",
+                            "set durability = VOLATILE");
         }
     }
 

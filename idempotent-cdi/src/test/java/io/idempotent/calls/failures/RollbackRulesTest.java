@@ -70,14 +70,18 @@ class RollbackRulesTest {
     static class Desk {
         @CommitsErrors
         @Transactional
-        @Idempotent(key = "#{order}")
+        @Idempotent(
+                key = "#{order}",
+                payload = {})
         void pay(String order, KeyedCall.Action work) throws Exception {
             work.run();
         }
 
         @CommitsErrors
         @Transactional(dontRollbackOn = LinkageError.class)
-        @Idempotent(key = "#{order}")
+        @Idempotent(
+                key = "#{order}",
+                payload = {})
         void payAnyway(String order, KeyedCall.Action work) throws Exception {
             work.run();
         }

@@ -37,6 +37,8 @@ class FaultTolerancePlaceTest {
     private static void at(int priority, Play play) throws Exception {
         try (Application application = Application.startWithFaultTolerance(
                 Map.of(
+                        "idempotent.suppress-checks",
+                        "*:363,*:378,*:379",
                         "idempotent.datasource",
                         "default",
                         "mp.fault.tolerance.interceptor.priority",

@@ -44,7 +44,7 @@ class FaultToleranceTest {
     @BeforeAll
     void start() {
         application = Application.startWithFaultTolerance(
-                Map.of("idempotent.datasource", "default"),
+                Map.of("idempotent.datasource", "default", "idempotent.suppress-checks", "*:363,*:378,*:379"),
                 Retried.class,
                 Ledger.class,
                 Steps.class,

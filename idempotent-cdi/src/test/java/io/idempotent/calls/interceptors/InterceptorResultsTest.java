@@ -179,7 +179,11 @@ class InterceptorResultsTest {
 
         @Asynchronous
         @Fallback(fallbackMethod = "laterStill")
-        @Idempotent(name = "staged", key = "#{order}", recovery = Recovery.RETRY)
+        @Idempotent(
+                name = "staged",
+                key = "#{order}",
+                recovery = Recovery.RETRY,
+                payload = {})
         public CompletionStage<String> payLater(String order, CompletionStage<String> outcome) {
             return outcome;
         }
@@ -197,6 +201,8 @@ class InterceptorResultsTest {
     private static void at(int priority, Play play) throws Exception {
         try (Application application = Application.startWithFaultTolerance(
                 Map.of(
+                        "idempotent.suppress-checks",
+                        "*:363,*:378,*:379",
                         "idempotent.datasource",
                         "default",
                         "mp.fault.tolerance.interceptor.priority",

@@ -36,7 +36,10 @@ public class Retried {
     /** All retries run in one transaction, so that a failed try must not spoil it. */
     @Transactional
     @Retry(maxRetries = 3, delay = 0, jitter = 0)
-    @Idempotent(name = "retried", key = "#{order}")
+    @Idempotent(
+            name = "retried",
+            key = "#{order}",
+            payload = {})
     public String retried(String order, int failures) throws Exception {
         if (tries.incrementAndGet() <= failures) {
             throw new CheckedBusinessException("not yet");
@@ -48,7 +51,10 @@ public class Retried {
     /** Writes before it fails. */
     @Transactional
     @Retry(maxRetries = 3, delay = 0, jitter = 0)
-    @Idempotent(name = "retried-after-writing", key = "#{order}")
+    @Idempotent(
+            name = "retried-after-writing",
+            key = "#{order}",
+            payload = {})
     public String retriedAfterWriting(String order, int failures) throws Exception {
         ledger.add(order);
         if (tries.incrementAndGet() <= failures) {
@@ -80,7 +86,11 @@ public class Retried {
 
     @Asynchronous
     @Timeout(value = 1, unit = ChronoUnit.SECONDS)
-    @Idempotent(name = "timed-later", key = "#{order}", recovery = Recovery.RETRY)
+    @Idempotent(
+            name = "timed-later",
+            key = "#{order}",
+            recovery = Recovery.RETRY,
+            payload = {})
     public CompletionStage<String> timedLater(String order, CompletionStage<String> outcome) throws Exception {
         ledger.add(order);
         return outcome;
@@ -90,7 +100,11 @@ public class Retried {
     @Asynchronous
     @Timeout(value = 1, unit = ChronoUnit.SECONDS)
     @Retry(maxRetries = 5, jitter = 0)
-    @Idempotent(name = "overtaken", key = "#{order}", recovery = Recovery.RETRY)
+    @Idempotent(
+            name = "overtaken",
+            key = "#{order}",
+            recovery = Recovery.RETRY,
+            payload = {})
     public CompletionStage<String> overtaken(String order, Semaphore firstMayEnd) {
         if (tries.incrementAndGet() == 1) {
             firstMayEnd.acquireUninterruptibly();

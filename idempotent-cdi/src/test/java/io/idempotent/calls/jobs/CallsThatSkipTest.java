@@ -45,7 +45,12 @@ public class CallsThatSkipTest {
     @ApplicationScoped
     static class Payroll {
         @Transactional(rollbackOn = Exception.class)
-        @Idempotent(name = "payroll", key = "#{month}", whenInProgress = WhenInProgress.SKIP, lease = "PT10M")
+        @Idempotent(
+                name = "payroll",
+                key = "#{month}",
+                whenInProgress = WhenInProgress.SKIP,
+                lease = "PT10M",
+                payload = {})
         void pay(String month, KeyedCall.Action work) throws Exception {
             work.run();
         }

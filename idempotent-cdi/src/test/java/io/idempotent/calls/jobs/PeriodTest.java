@@ -34,8 +34,10 @@ import io.idempotent.calls.Steps;
 import io.idempotent.calls.StoreKind;
 import io.idempotent.spi.Monitoring;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OtherThread;
+import io.idempotent.testing.TestDatabase;
 import io.idempotent.testkit.TestRecords;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -234,7 +236,6 @@ class PeriodTest {
                                 "schedule"),
                         Jobs.class,
                         Steps.class,
-                        FireTimes.class,
                         CalendarTimer.class);
                 warnings = log.warnings();
             }
@@ -496,12 +497,15 @@ class PeriodTest {
         }
 
         @Test
-        void fireTimesThatDifferBetweenNodes_getAWarning() {
-            assertThat(warnings)
-                    .filteredOn(warning -> warning.contains("PeriodTest"))
-                    .allMatch(warning -> warning.contains("IDEMPOTENT-443"))
-                    .map(warning -> warning.replaceFirst("(?s).*?#(\\w+).*", "$1"))
-                    .containsExactlyInAnyOrder("interval", "both", "actual", "timeout");
+        void fireTimesThatDifferBetweenNodes_areRejected_ifAnAnnotationShowsThat() {
+            assertThatThrownBy(() -> Application.startNode(
+                            TestDatabase.H2,
+                            JtaServer.pool(TestDatabase.H2.newUrl(), 1),
+                            Map.of("idempotent.store", "memory"),
+                            FireTimes.class))
+                    .hasMessageContainingAll("IDEMPOTENT-443", "#interval(", "#both(", "#actual(")
+                    .hasMessageNotContaining("#timeout(");
+            assertThat(warnings).noneMatch(warning -> warning.contains("PeriodTest"));
         }
     }
 }

@@ -3,6 +3,7 @@
 package io.idempotent.calls.keys;
 
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -64,7 +65,8 @@ class ChangedPayloadTest {
 
     @BeforeParameterizedClassInvocation(injectArguments = false)
     void deploy() {
-        deployed = store.deploy(Shop.class);
+        // The classes stand for two releases, which one application takes for payloads that look alike.
+        deployed = store.deploy(Map.of("idempotent.suppress-checks", "*:320"), Shop.class);
     }
 
     @AfterParameterizedClassInvocation(injectArguments = false)

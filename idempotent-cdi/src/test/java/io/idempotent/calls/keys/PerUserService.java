@@ -11,7 +11,11 @@ import io.idempotent.Idempotent;
 @ApplicationScoped
 public class PerUserService {
     @Transactional
-    @Idempotent(name = "own", key = "#{order}", includePrincipal = true)
+    @Idempotent(
+            name = "own",
+            key = "#{order}",
+            includePrincipal = true,
+            payload = {})
     public String own(String order, String result) {
         return result;
     }

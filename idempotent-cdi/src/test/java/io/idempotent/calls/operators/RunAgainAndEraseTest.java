@@ -74,7 +74,10 @@ class RunAgainAndEraseTest {
         }
 
         @Transactional(dontRollbackOn = Bounced.class)
-        @Idempotent(name = "send", key = "#{address}")
+        @Idempotent(
+                name = "send",
+                key = "#{address}",
+                payload = {})
         void send(String address, boolean bounces) throws Bounced {
             if (bounces) {
                 throw new Bounced();

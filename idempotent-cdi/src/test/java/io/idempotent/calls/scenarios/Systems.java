@@ -54,7 +54,10 @@ final class Systems {
         Steps steps;
 
         @Transactional
-        @Idempotent(name = "erp.book", key = "#{delivery}")
+        @Idempotent(
+                name = "erp.book",
+                key = "#{delivery}",
+                payload = {})
         String book(String delivery, String document) throws Exception {
             ledger.add(delivery);
             steps.take(delivery);

@@ -44,7 +44,11 @@ class PoolQueueTest {
         Ledger ledger;
 
         @Transactional(rollbackOn = Exception.class)
-        @Idempotent(name = "pay", key = "#{order}", lease = "3s")
+        @Idempotent(
+                name = "pay",
+                key = "#{order}",
+                lease = "3s",
+                payload = {})
         String pay(String order, boolean fails) throws SQLException {
             ledger.add(order);
             if (fails) {

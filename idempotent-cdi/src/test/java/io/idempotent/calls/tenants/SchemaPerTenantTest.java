@@ -69,7 +69,10 @@ class SchemaPerTenantTest {
         DataSource source;
 
         @Transactional(rollbackOn = SQLException.class)
-        @Idempotent(name = "invoice", key = "#{invoice}")
+        @Idempotent(
+                name = "invoice",
+                key = "#{invoice}",
+                payload = {})
         void book(String invoice, Work work) throws SQLException {
             work.on(source);
         }

@@ -73,7 +73,11 @@ public class TenantOffice {
         return work.call();
     }
 
-    @Idempotent(name = "send", key = "#{mail}", recovery = Recovery.RETRY)
+    @Idempotent(
+            name = "send",
+            key = "#{mail}",
+            recovery = Recovery.RETRY,
+            payload = {})
     CompletionStage<String> send(String mail, CompletionStage<String> sent) {
         return sent;
     }

@@ -26,19 +26,29 @@ import io.idempotent.testing.TestDatabase;
 @ApplicationScoped
 class TrialShop {
     @Transactional
-    @Idempotent(name = "place", key = "#{id}")
+    @Idempotent(
+            name = "place",
+            key = "#{id}",
+            payload = {})
     public void place(String id, KeyedCall.Action work) throws Exception {
         work.run();
     }
 
     @Transactional
-    @Idempotent(name = "claim", key = "#{id}", durability = Durability.CLAIMED)
+    @Idempotent(
+            name = "claim",
+            key = "#{id}",
+            durability = Durability.CLAIMED,
+            payload = {})
     public void claim(String id, KeyedCall.Action work) throws Exception {
         work.run();
     }
 
     @Transactional(Transactional.TxType.REQUIRES_NEW)
-    @Idempotent(name = "reserve", key = "#{id}")
+    @Idempotent(
+            name = "reserve",
+            key = "#{id}",
+            payload = {})
     public void reserve(String id, KeyedCall.Action work) throws Exception {
         work.run();
     }
@@ -49,13 +59,21 @@ class TrialShop {
         work.run();
     }
 
-    @Idempotent(name = "send", key = "#{id}", recovery = Recovery.RETRY)
+    @Idempotent(
+            name = "send",
+            key = "#{id}",
+            recovery = Recovery.RETRY,
+            payload = {})
     public void send(String id, KeyedCall.Action work) throws Exception {
         work.run();
     }
 
     @Transactional(Transactional.TxType.REQUIRES_NEW)
-    @Idempotent(name = "charge", key = "#{id}", recovery = Recovery.RECONCILE)
+    @Idempotent(
+            name = "charge",
+            key = "#{id}",
+            recovery = Recovery.RECONCILE,
+            payload = {})
     public void charge(String id, KeyedCall.Action work) throws Exception {
         work.run();
     }

@@ -61,7 +61,11 @@ class CallersCommitTest {
     @ApplicationScoped
     static class Stages {
         @Transactional(rollbackOn = Exception.class)
-        @Idempotent(name = "stage", key = "#{order}", recovery = Recovery.RETRY)
+        @Idempotent(
+                name = "stage",
+                key = "#{order}",
+                recovery = Recovery.RETRY,
+                payload = {})
         CompletionStage<String> start(String order, KeyedCall.Action work) throws Exception {
             work.run();
             return CompletableFuture.completedFuture("done");

@@ -59,7 +59,11 @@ class ClaimStatementsTest {
     @ApplicationScoped
     public static class Inbox {
         @Transactional(rollbackOn = Exception.class)
-        @Idempotent(name = "void", key = "#{order}", durability = Durability.CLAIMED)
+        @Idempotent(
+                name = "void",
+                key = "#{order}",
+                durability = Durability.CLAIMED,
+                payload = {})
         public void take(String order, Action work) throws Exception {
             work.run();
         }

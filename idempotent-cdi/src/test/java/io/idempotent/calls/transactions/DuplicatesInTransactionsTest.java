@@ -72,21 +72,35 @@ class DuplicatesInTransactionsTest {
         Ledger ledger;
 
         @Transactional
-        @Idempotent(key = "#{intent}", whenInProgress = WhenInProgress.WAIT, lease = "5m", waitLimit = "5m")
+        @Idempotent(
+                key = "#{intent}",
+                whenInProgress = WhenInProgress.WAIT,
+                lease = "5m",
+                waitLimit = "5m",
+                payload = {})
         public long pay(String intent, Step step) throws Exception {
             step.take();
             return ledger.add(intent);
         }
 
         @Transactional(TxType.REQUIRES_NEW)
-        @Idempotent(key = "#{intent}", whenInProgress = WhenInProgress.WAIT, lease = "5m", waitLimit = "5m")
+        @Idempotent(
+                key = "#{intent}",
+                whenInProgress = WhenInProgress.WAIT,
+                lease = "5m",
+                waitLimit = "5m",
+                payload = {})
         public long payApart(String intent, Step step) throws Exception {
             step.take();
             return ledger.add(intent);
         }
 
         @Transactional
-        @Idempotent(key = "#{intent}", whenInProgress = WhenInProgress.WAIT, waitLimit = "100ms")
+        @Idempotent(
+                key = "#{intent}",
+                whenInProgress = WhenInProgress.WAIT,
+                waitLimit = "100ms",
+                payload = {})
         public long payImpatiently(String intent, Step step) throws Exception {
             step.take();
             return ledger.add(intent);
@@ -98,7 +112,8 @@ class DuplicatesInTransactionsTest {
                 whenInProgress = WhenInProgress.WAIT,
                 recovery = Recovery.RETRY,
                 lease = "5m",
-                waitLimit = "5m")
+                waitLimit = "5m",
+                payload = {})
         public long payRemotely(String intent, Step step) throws Exception {
             step.take();
             return ledger.add(intent);

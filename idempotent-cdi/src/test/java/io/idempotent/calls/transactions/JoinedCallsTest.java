@@ -105,7 +105,10 @@ class JoinedCallsTest {
         Ledger ledger;
 
         @Transactional(TxType.REQUIRES_NEW)
-        @Idempotent(name = "recursive", key = "#{order}")
+        @Idempotent(
+                name = "recursive",
+                key = "#{order}",
+                payload = {})
         public void pay(String order, int more) throws Exception {
             if (more > 0) {
                 self.pay(order, more - 1);
@@ -118,7 +121,10 @@ class JoinedCallsTest {
     @ApplicationScoped
     public static class Elsewhere {
         @Transactional
-        @Idempotent(name = "elsewhere", key = "#{order}")
+        @Idempotent(
+                name = "elsewhere",
+                key = "#{order}",
+                payload = {})
         public void pay(String order, DataSource source) throws SQLException {
             source.getConnection().close();
         }

@@ -44,7 +44,12 @@ import io.idempotent.jaxrs.RepeatableProvider;
 @Produces("application/json")
 @ApplicationScoped
 @Transactional
-@Idempotent(key = "#{id}", whenInProgress = WhenInProgress.WAIT, waitLimit = "20s", shared = true)
+@Idempotent(
+        key = "#{id}",
+        whenInProgress = WhenInProgress.WAIT,
+        waitLimit = "20s",
+        shared = true,
+        payload = {})
 public class Notices {
     private static final String DESCRIBED = "application/described+json";
     private static final ThreadLocal<String> LANGUAGE = ThreadLocal.withInitial(() -> "en");

@@ -106,7 +106,9 @@ class ChangeDuringCommitTest {
 
         @POST
         @Path("querying-{version}")
-        @Idempotent(key = "#{key}")
+        @Idempotent(
+                key = "#{key}",
+                payload = {})
         public Response saveQuerying(@HeaderParam("Idempotency-Key") String key, @PathParam("version") int version) {
             Article article = new QueryingArticle();
             new TransactionSynchronizationRegistryImple().registerInterposedSynchronization(new Flush(article));

@@ -26,7 +26,6 @@ import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.jaxrs.fixtures.TestTenant;
-import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,7 +40,6 @@ class OtherRequestsTest {
 
     private static RedisProcess redis;
     private static RunningServer server;
-    private static List<String> deploymentLog;
 
     private final String key = UUID.randomUUID().toString();
 
@@ -81,13 +79,6 @@ class OtherRequestsTest {
         }
 
         @POST
-        @Path("undeclared")
-        @Idempotent(type = KeyType.HEADER)
-        public String undeclared(@HeaderParam("X-Account") String account, String body) {
-            return done("paid from " + account);
-        }
-
-        @POST
         @Path("forms")
         @Idempotent(type = KeyType.HEADER)
         @RequestComparison(ignoredFields = "sentAt")
@@ -110,22 +101,21 @@ class OtherRequestsTest {
     public static class Suppressed {
         @POST
         @Idempotent(type = KeyType.HEADER)
-        public void pay(@HeaderParam("X-Account") String account) {}
+        public String pay(@HeaderParam("X-Account") String account) {
+            return account;
+        }
     }
 
     @BeforeAll
     static void start() throws Exception {
         redis = RedisProcess.started();
-        try (LogBook log = LogBook.open()) {
-            server = RunningServer.with(
-                    RunningServer.tieredSettings(
-                            redis, Map.of("idempotent.suppress-checks", Suppressed.class.getName() + ":175")),
-                    Payouts.class,
-                    Suppressed.class,
-                    TestLogin.class,
-                    TestTenant.Filter.class);
-            deploymentLog = log.messages();
-        }
+        server = RunningServer.with(
+                RunningServer.tieredSettings(
+                        redis, Map.of("idempotent.suppress-checks", Suppressed.class.getName() + ":175")),
+                Payouts.class,
+                Suppressed.class,
+                TestLogin.class,
+                TestTenant.Filter.class);
     }
 
     @AfterAll
@@ -171,14 +161,13 @@ class OtherRequestsTest {
     }
 
     @Test
-    void undeclaredHeader_isWarnedOfAtDeployment_andNotCompared() throws Exception {
-        assertThat(deploymentLog)
-                .filteredOn(line -> line.contains("IDEMPOTENT-175"))
-                .singleElement()
-                .asString()
-                .contains("Payouts#undeclared(", "@RequestComparison(headers = \"x-account\")", "ignoredHeaders");
-        send("undeclared", "{}", "X-Account", "north");
-        assertReplayed(send("undeclared", "{}", "X-Account", "south"));
+    void undeclaredHeader_whoseErrorIsSuppressed_isNotCompared() throws Exception {
+        for (String account : List.of("north", "south")) {
+            HttpResponse<byte[]> response = server.send(server.request("suppressed")
+                    .headers(TestLogin.HEADER, "ann", "Idempotency-Key", key, "X-Account", account)
+                    .POST(HttpRequest.BodyPublishers.noBody()));
+            assertThat(AbstractHttpTest.text(response)).isEqualTo("north");
+        }
     }
 
     /** Its record must not pass for one that was stored before the header was compared. */

@@ -186,21 +186,34 @@ public class CommitTableTest {
 
         @POST
         @Path("PARAM")
-        @Idempotent(name = "PARAM", type = KeyType.PARAM, key = "#{id}")
+        @Idempotent(
+                name = "PARAM",
+                type = KeyType.PARAM,
+                key = "#{id}",
+                payload = {})
         public Response param(@QueryParam("id") String id, String ending) {
             return write(ending);
         }
 
         @POST
         @Path("PARAM-COMMIT")
-        @Idempotent(name = "PARAM-COMMIT", type = KeyType.PARAM, key = "#{id}", onErrorStatus = OnErrorStatus.COMMIT)
+        @Idempotent(
+                name = "PARAM-COMMIT",
+                type = KeyType.PARAM,
+                key = "#{id}",
+                onErrorStatus = OnErrorStatus.COMMIT,
+                payload = {})
         public Response paramCommit(@QueryParam("id") String id, String ending) {
             return write(ending);
         }
 
         @POST
         @Path("OPTIONAL_PARAM")
-        @Idempotent(name = "OPTIONAL_PARAM", type = KeyType.OPTIONAL_PARAM, key = "#{id}")
+        @Idempotent(
+                name = "OPTIONAL_PARAM",
+                type = KeyType.OPTIONAL_PARAM,
+                key = "#{id}",
+                payload = {})
         public Response optionalParam(@QueryParam("id") String id, String ending) {
             return write(ending);
         }
@@ -211,7 +224,8 @@ public class CommitTableTest {
                 name = "OPTIONAL_PARAM-COMMIT",
                 type = KeyType.OPTIONAL_PARAM,
                 key = "#{id}",
-                onErrorStatus = OnErrorStatus.COMMIT)
+                onErrorStatus = OnErrorStatus.COMMIT,
+                payload = {})
         public Response optionalParamCommit(@QueryParam("id") String id, String ending) {
             return write(ending);
         }

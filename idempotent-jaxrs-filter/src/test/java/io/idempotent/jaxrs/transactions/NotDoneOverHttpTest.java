@@ -35,6 +35,7 @@ import io.idempotent.IdempotencyContext;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.Recovery;
+import io.idempotent.jaxrs.RequestComparison;
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.testing.RedisProcess;
@@ -59,6 +60,7 @@ public class NotDoneOverHttpTest {
     @Path("not-done")
     @ApplicationScoped
     @Produces("text/plain")
+    @RequestComparison(ignoredHeaders = "Signature")
     public static class Hooks {
         @Inject
         IdempotencyContext context;

@@ -28,7 +28,10 @@ final class WrongPrograms {
         @Idempotent
         public void pay(String order) {}
 
-        @Idempotent(key = "#{oder}", lease = "soon")
+        @Idempotent(
+                key = "#{oder}",
+                lease = "soon",
+                payload = {})
         public Future<String> settle(String order) {
             throw new UnsupportedOperationException();
         }

@@ -61,6 +61,7 @@ public final class OracleStandIn extends org.h2.Driver {
                                 + " synonym_for AS table_name FROM INFORMATION_SCHEMA.SYNONYMS",
                         "CREATE VIEW SYS.ALL_USERS AS SELECT schema_name AS username, CASE WHEN schema_name IN ('SYS', 'SYSTEM')"
                                 + " THEN 'Y' ELSE 'N' END AS oracle_maintained FROM INFORMATION_SCHEMA.SCHEMATA",
+                        "CREATE ALIAS LENGTHB FOR '" + self + ".lengthb'",
                         "CREATE SCHEMA DBMS_LOB",
                         "CREATE ALIAS DBMS_LOB.SUBSTR FOR '" + self + ".substr'",
                         "CREATE TABLE NLS_DATABASE_PARAMETERS (parameter VARCHAR(99), \"VALUE\" VARCHAR(99))",
@@ -71,6 +72,11 @@ public final class OracleStandIn extends org.h2.Driver {
     /** SYS_EXTRACT_UTC. */
     public static LocalDateTime utc(OffsetDateTime time) {
         return time.withOffsetSameInstant(ZoneOffset.UTC).toLocalDateTime();
+    }
+
+    /** LENGTHB, for which H2 converts a text to UTF-8. */
+    public static @Nullable Integer lengthb(byte @Nullable [] value) {
+        return value == null ? null : value.length;
     }
 
     /** DBMS_LOB.SUBSTR. */

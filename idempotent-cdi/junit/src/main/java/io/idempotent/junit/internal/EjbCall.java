@@ -138,7 +138,7 @@ final class EjbCall {
     }
 
     private void applyRollbackRules(Throwable failure) {
-        ending = MethodEnding.classify(failure, EjbDescriptor.of(bean.ejbClass()));
+        ending = MethodEnding.classify(failure, EjbDescriptor.of(bean.ejbClass()), invocation.getMethod());
         if (ending != MethodEnding.APPLICATION_EXCEPTION && Transactions.isActive()) {
             Transactions.registry().setRollbackOnly();
         }

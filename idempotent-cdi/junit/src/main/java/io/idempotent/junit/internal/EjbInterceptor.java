@@ -77,6 +77,12 @@ class EjbInterceptor {
         if (state != State.READY) {
             throw new NoSuchEJBException("A @Remove method or a system exception has ended this " + bean.name());
         }
+        if (bean.hasAmbiguousAttribute(invocation.getMethod())) {
+            throw beans.unsupported()
+                    .reject(
+                            invocation.getMethod() + " is inherited from a package-private class with another"
+                                    + " transaction attribute, and servers differ in which one applies. Put @TransactionAttribute on the method.");
+        }
         EjbCall call = new EjbCall(beans, bean, invocation, bean.findAttribute(invocation.getMethod()));
         try {
             return call.run();

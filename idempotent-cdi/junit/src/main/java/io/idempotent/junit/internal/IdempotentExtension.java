@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.context.SessionScoped;
+import jakarta.enterprise.inject.spi.DefinitionException;
+import jakarta.enterprise.inject.spi.DeploymentException;
 
 import org.jboss.weld.environment.se.Weld;
 import org.jboss.weld.junit5.ExtensionContextUtils;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.opentest4j.TestAbortedException;
 
 /** Starts a {@link TestServer} whenever Weld's extension starts a container, and stops it afterwards. */
 public final class IdempotentExtension extends WeldJunit5Extension
@@ -65,15 +68,29 @@ public final class IdempotentExtension extends WeldJunit5Extension
     }
 
     private static void start(ExtensionContext context, Consumer<ExtensionContext> startWeld) {
+        ExtensionContext.Store ofClass = storeOfClass(context);
+        if (ofClass.get(context.getRequiredTestClass()) != null) {
+            throw new TestAbortedException("The deployment has failed for an earlier test of this class");
+        }
         try {
             running(context).ifPresentOrElse(shared -> join(shared, context), () -> startWeld.accept(context));
         } catch (RuntimeException | Error failure) {
+            // Weld does not free a container that has failed to start, and another try would fail in the same way.
+            if (failure instanceof DeploymentException || failure instanceof DefinitionException) {
+                ofClass.put(context.getRequiredTestClass(), failure);
+            }
             Optional<TestServer> server = running(context).map(Running::server);
             if (Limits.explainFailedStart(failure, context, server) instanceof RuntimeException explained) {
                 throw explained;
             }
             throw failure;
         }
+    }
+
+    private static ExtensionContext.Store storeOfClass(ExtensionContext context) {
+        return context.getTestMethod().isEmpty()
+                ? context.getStore(SERVERS)
+                : storeOfClass(context.getParent().orElseThrow());
     }
 
     @Override

@@ -2,12 +2,15 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.junit.internal;
 
+import java.lang.reflect.Method;
 import java.rmi.RemoteException;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import jakarta.ejb.ApplicationException;
 
 import io.idempotent.internal.support.platform.EjbDescriptor;
+import org.jspecify.annotations.Nullable;
 
 /** How a method of a session bean has ended. That decides what happens to its transaction and to its instance. */
 enum MethodEnding {
@@ -20,8 +23,8 @@ enum MethodEnding {
     private record Rule(boolean rollsBack, boolean isInherited) {}
 
     /** The nearest declaration in the exception's class hierarchy decides. */
-    static MethodEnding classify(Throwable failure, EjbDescriptor descriptor) {
-        if (!(failure instanceof Exception) || failure instanceof RemoteException) {
+    static MethodEnding classify(Throwable failure, EjbDescriptor descriptor, @Nullable Method method) {
+        if (!(failure instanceof Exception) || failure instanceof RemoteException || isUndeclared(failure, method)) {
             return SYSTEM_EXCEPTION;
         }
         Optional<Rule> inherited = ProjectClasses.withSupertypes(failure.getClass())
@@ -32,6 +35,13 @@ enum MethodEnding {
                 .or(() -> inherited)
                 .map(rule -> rule.rollsBack() ? APPLICATION_EXCEPTION_WITH_ROLLBACK : APPLICATION_EXCEPTION)
                 .orElse(failure instanceof RuntimeException ? SYSTEM_EXCEPTION : APPLICATION_EXCEPTION);
+    }
+
+    /** A checked exception, such as one that an interceptor throws, must be in the method's throws clause. */
+    private static boolean isUndeclared(Throwable failure, @Nullable Method method) {
+        return method != null
+                && !(failure instanceof RuntimeException)
+                && Stream.of(method.getExceptionTypes()).noneMatch(declared -> declared.isInstance(failure));
     }
 
     /** A value in the descriptor overrides that of the annotation. */

@@ -6,7 +6,9 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -81,6 +83,23 @@ record SessionBean(Class<?> type, Class<?> ejbClass) {
                 : find(TransactionAttribute.class, method)
                         .map(TransactionAttribute::value)
                         .orElse(TransactionAttributeType.REQUIRED);
+    }
+
+    /**
+     * Returns whether servers disagree on the transaction of a method. The compiler repeats the public methods of a
+     * package-private superclass in the bean's class, and only some servers then take the attribute of that class.
+     */
+    boolean hasAmbiguousAttribute(Method method) {
+        List<Method> declarations = streamMethods()
+                .filter(each -> each.getName().equals(method.getName())
+                        && Arrays.equals(each.getParameterTypes(), method.getParameterTypes())
+                        && each.getReturnType() == method.getReturnType())
+                .toList();
+        Optional<Method> written =
+                declarations.stream().filter(each -> !each.isBridge()).findFirst();
+        return written.filter(each -> !Modifier.isAbstract(each.getModifiers()))
+                .filter(each -> findAttribute(each) != findAttribute(declarations.get(0)))
+                .isPresent();
     }
 
     /** A singleton's lifecycle callback has a transaction by default, and a stateful bean's has one on request. */

@@ -12,9 +12,7 @@ import io.idempotent.internal.support.settings.Problem;
 
 /**
  * Runs all checks that concern a bean class as a whole; {@link MethodCheck} has the checks for a single method.
- * A check returns an error only if an annotation certainly has no effect, and otherwise reports a warning. Some servers
- * make a class known to the library only at startup or at its first call. All problems of such a class are warnings,
- * because release 1.0.0 let that application deploy. This class is not thread-safe.
+ * A check returns an error only if an annotation certainly has no effect, and otherwise reports a warning. This class is not thread-safe.
  */
 public final class ClassChecks {
 
@@ -38,9 +36,9 @@ public final class ClassChecks {
         this.isArc = isArc;
     }
 
-    /** Reports all problems of the class as warnings. */
-    public void warn(Class<?> beanClass) {
-        Modules.seeing(beanClass, () -> errors(beanClass)).forEach(warnings);
+    /** Returns the errors of a class that the checks at deployment have missed. */
+    public List<Problem> errorsOfMissed(Class<?> beanClass) {
+        return Modules.seeing(beanClass, () -> errors(beanClass));
     }
 
     List<Problem> errors(Class<?> beanClass) {

@@ -62,6 +62,11 @@ public final class DefinitionCheck {
         return context.findings().remaining(problems);
     }
 
+    /** Reports a problem as a warning or an error, according to its message. */
+    void report(Message message, String text) {
+        report(List.of(new Problem(message, place, text)));
+    }
+
     /** Reports each problem as a warning or an error, according to its message. */
     void report(List<Problem> found) {
         for (Problem problem : found) {
@@ -117,12 +122,12 @@ public final class DefinitionCheck {
     }
 
     private void checkName(Definition definition) {
-        warnIf(
+        rejectIf(
                 EXPRESSION.matcher(definition.name()).find(),
                 Message.EXPRESSION_IN_NAME,
                 "the expression in the operation's name is plain text, so calls that differ only there share a key;"
                         + " move the value into the key, and use a constant name. Existing records are then not found:"
-                        + " if the key already identifies each call, keep the name and suppress this warning");
+                        + " if the key already identifies each call, keep the name and suppress this check");
     }
 
     private ResultTypes.Use use(Definition definition) {
@@ -309,11 +314,6 @@ public final class DefinitionCheck {
             checkReconciler(definition);
         }
         definition.acknowledgeInDoubt().ifPresent(status -> {
-            warnIf(
-                    !reconciles,
-                    Message.ACKNOWLEDGE_WITHOUT_RECONCILE,
-                    "'acknowledgeInDoubt' is for recovery = RECONCILE; without it no call is ever in doubt;"
-                            + " remove it, or set that recovery");
             rejectIf(
                     status < 200 || status > 299,
                     Message.INVALID_ACKNOWLEDGE_STATUS,
@@ -334,7 +334,7 @@ public final class DefinitionCheck {
             return;
         }
         rejectIf(
-                definition.durability() == Durability.VOLATILE,
+                context.knowsStore() && definition.durability() == Durability.VOLATILE,
                 Message.RECONCILE_WITHOUT_DATABASE,
                 "recovery = RECONCILE needs a database, since neither Redis nor a store bean retains calls in doubt;"
                         + " set idempotent.datasource and remove 'durability', or choose another recovery if a retry"
@@ -357,6 +357,11 @@ public final class DefinitionCheck {
             context.findings().warn(new Problem(message, place, text));
         }
         return this;
+    }
+
+    /** Reports an error if the check is certain, and a warning if it only suspects the problem. */
+    DefinitionCheck rejectOrWarnIf(boolean isCertain, boolean isPossible, Message message, String text) {
+        return rejectIf(isCertain, message, text).warnIf(!isCertain && isPossible, message, text);
     }
 
     public DefinitionCheck rejectIf(boolean wrong, Message message, String text) {

@@ -18,12 +18,12 @@ import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.spi.TenantResolver;
 import org.eclipse.microprofile.config.ConfigProvider;
 
-/** Warns if keys or one-time tokens are not bound to the tenants of an application. */
+/** Finds keys or one-time tokens that are not bound to the tenants of an application. */
 public final class TenantResolverCheck {
     private TenantResolverCheck() {}
 
     /**
-     * Warns if one-time tokens ignore the resolver because of its qualifier. Binding them to its tenant would make the
+     * Returns an error if one-time tokens ignore the resolver because of its qualifier. Binding them to its tenant would make the
      * nodes of older releases reject them during an upgrade.
      */
     public static Optional<Problem> ofTokens(CdiLookup server, Collection<Operation> operations) {
@@ -40,10 +40,9 @@ public final class TenantResolverCheck {
     }
 
     /**
-     * Warns if JPA separates tenants, but the application has no {@link TenantResolver} to separate their keys. This is not
-     * an error, because the keys may be unique across tenants.
+     * Returns an error if JPA separates tenants, but the application has no {@link TenantResolver} to separate their keys.
      */
-    public static Optional<Problem> warning(CdiLookup server) {
+    public static Optional<Problem> ofKeys(CdiLookup server) {
         if (server.has(TenantResolver.class)) {
             return Optional.empty();
         }

@@ -3,7 +3,6 @@
 package io.idempotent.internal.cdi.check;
 
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import io.idempotent.Recovery;
@@ -11,18 +10,15 @@ import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.protocol.state.Transaction;
 import io.idempotent.internal.support.settings.Message;
-import io.idempotent.internal.support.settings.Problem;
-import io.idempotent.internal.support.settings.Warnings;
 import io.idempotent.spi.IdempotencyStore;
 
 /**
- * Warns once if the application may have forgotten {@code idempotent.store=custom}. Asking the store bean creates it,
+ * Rejects calls if the application has forgotten {@code idempotent.store=custom}. Asking the store bean creates it,
  * which can block. So that is left to a synchronous call, which needs the bean anyway. Thread-safe.
  */
 public final class VolatileBeanCheck {
     private final IdempotencyStore bean;
     private final Supplier<Optional<Transaction>> transactions;
-    private final AtomicBoolean isChecked = new AtomicBoolean();
 
     /**
      * Creates the check without calling the bean.
@@ -35,13 +31,15 @@ public final class VolatileBeanCheck {
         this.transactions = transactions;
     }
 
-    /** Checks the bean at the first call that the missing setting could harm. */
+    /** Rejects a call that the missing setting could harm. */
     public void beforeCall(Operation operation) {
-        if (isChecked.get() || operation.isAsync()) {
-            return;
-        }
-        if (mayWriteTwice(operation) && !isChecked.getAndSet(true)) {
-            warnIfTransactional();
+        if (!operation.isAsync() && mayWriteTwice(operation) && completesInTransaction()) {
+            operation
+                    .warnings()
+                    .reject(
+                            Message.TRANSACTIONAL_STORE_IS_VOLATILE,
+                            "the store bean completes in transactions, but counts as volatile, so a call without a"
+                                    + " transaction can write, fail and write again; set idempotent.store=custom");
         }
     }
 
@@ -56,17 +54,12 @@ public final class VolatileBeanCheck {
         return !operation.joins() || transactions.get().isEmpty();
     }
 
-    private void warnIfTransactional() {
+    private boolean completesInTransaction() {
         try {
-            if (bean.completesInTransaction()) {
-                Warnings.log(new Problem(
-                        Message.TRANSACTIONAL_STORE_IS_VOLATILE,
-                        "idempotent.store",
-                        "the store bean completes in transactions, but counts as volatile, so a call without a"
-                                + " transaction can write, fail and write again; set idempotent.store=custom"));
-            }
+            return bean.completesInTransaction();
         } catch (RuntimeException notReady) {
             // The call is about to use the bean, and reports this failure itself.
+            return false;
         }
     }
 }

@@ -32,6 +32,7 @@ import io.idempotent.internal.store.tiered.CircuitBreaker;
 import io.idempotent.internal.support.platform.PersistenceUnits;
 import io.idempotent.internal.support.settings.DatasourceName;
 import io.idempotent.internal.support.settings.Durations;
+import io.idempotent.internal.support.settings.FailedChecksException;
 import io.idempotent.internal.support.settings.Findings;
 import io.idempotent.internal.support.settings.ServerLookup;
 import io.idempotent.internal.support.settings.Settings;
@@ -50,12 +51,21 @@ final class StartupReport {
     private final Stores stores;
     private final Operations operations;
 
+    /** The end of the default datasource's description, if no setting has named it. */
+    private final String reason;
+
     /** The descriptions of the databases that have passed their checks. */
     private final Map<DatasourceName, String> databases = new ConcurrentHashMap<>();
 
     private final AtomicBoolean isLogged = new AtomicBoolean();
 
-    StartupReport(DeployedApplication application, Settings settings, Stores stores, Operations operations) {
+    StartupReport(
+            DeployedApplication application,
+            Settings settings,
+            Stores stores,
+            Operations operations,
+            boolean hasChosenDatasource) {
+        this.reason = hasChosenDatasource ? ", chosen as the only datasource that the application declares" : "";
         this.application = application;
         this.settings = settings;
         this.stores = stores;
@@ -69,7 +79,7 @@ final class StartupReport {
     void logWhenReady(Findings findings) {
         if (stores.databases().orElse(null) instanceof DatabasePerTenant) {
             String datasource = settings.datasource().orElseThrow();
-            databases.put(DatasourceName.of(datasource, settings), "a database per tenant at " + datasource);
+            databases.put(DatasourceName.of(datasource, settings), "a database per tenant at " + datasource + reason);
             log();
             return;
         }
@@ -82,7 +92,8 @@ final class StartupReport {
         stores.whenOpen(open -> {
             DatasourceName name = open.database().datasource();
             // An operation may name a datasource that it only uses through JDBC, so no persistence unit is expected.
-            String database = examine(name, name.isDefault() ? ofUnits : List.of(), findings) + " at " + name.name();
+            String database = examine(name, name.isDefault() ? ofUnits : List.of(), findings) + " at " + name.name()
+                    + (name.isDefault() ? reason : "");
             databases.put(name, database);
             if (isLogged.get() && stores.datasources().hasNamed()) {
                 ActivityLog.opened(database);
@@ -104,9 +115,13 @@ final class StartupReport {
         ServerLookup server = stores.cachedLookup();
         Callable<Optional<DatabaseLocation>> examine = () -> {
             Optional<DatabaseLocation> location = DatabaseLocation.of(server, name.name(), Dialects::find);
-            location.ifPresent(records -> new WrongDatabaseCheck(server, name.name(), records)
-                    .warnings(ofUnits)
-                    .forEach(warning -> findings.warn(name.concerning(warning))));
+            location.map(records -> new WrongDatabaseCheck(server, name.name(), records))
+                    .ifPresent(check -> {
+                        if (name.isDefault()) {
+                            findings.reject(check.errors(application::declaredDatasources));
+                        }
+                        check.warnings(ofUnits).forEach(warning -> findings.warn(name.concerning(warning)));
+                    });
             return location;
         };
         try {
@@ -120,6 +135,8 @@ final class StartupReport {
                             .suspending(examine)
                     : examine.call();
             return found.map(DatabaseLocation::toString).orElse("a database");
+        } catch (FailedChecksException wrongDatabase) {
+            throw wrongDatabase;
         } catch (Exception unexamined) {
             return "a database";
         }

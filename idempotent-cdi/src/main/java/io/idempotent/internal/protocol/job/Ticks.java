@@ -144,14 +144,20 @@ public final class Ticks {
             return new Acquisition.InProgress(call.definition().retryAfter());
         }
         if (current instanceof Acquisition.Acquired && claims && mayBeTooLate(call) && late.reservedTooLate(call)) {
-            call.operation()
-                    .warnings()
-                    .everyMinute(
-                            Message.TICK_MAY_REPEAT,
-                            "a run may repeat its tick, because claiming its key took until the next tick. Give the job its"
-                                    + " own transaction, and do not set durability = CLAIMED");
+            return rejectLateClaim(call, current);
         }
         return current;
+    }
+
+    /** A claim cannot be released by itself, so the reply makes its transaction roll back. */
+    private static Acquisition rejectLateClaim(Call call, Acquisition claimed) {
+        if (call.operation().warnings().isSuppressed(Message.TICK_MAY_REPEAT)) {
+            return claimed;
+        }
+        String text = "a run is rejected, because claiming its key took until the next tick, so that it could repeat"
+                + " its own. Give the job its own transaction, and do not set durability = CLAIMED";
+        call.operation().warnings().everyMinute(Message.TICK_MAY_REPEAT, text);
+        return Acquisition.unavailable(new IllegalStateException(text));
     }
 
     private Acquisition acquirePastOutdatedRecord(

@@ -33,11 +33,6 @@ public record ApplicationExceptions(EjbDescriptor descriptor) {
                 .isPresent();
     }
 
-    /** Returns whether the class or one of its superclasses is declared as an application exception. */
-    public boolean declares(Class<?> exception) {
-        return findNearestDeclared(exception).isPresent();
-    }
-
     private Optional<Class<?>> findNearestDeclared(Class<?> exception) {
         for (Class<?> type = exception; type != null; type = type.getSuperclass()) {
             if (findInDescriptor(type).isPresent() || findAnnotation(type).isPresent()) {

@@ -24,6 +24,7 @@ import io.idempotent.internal.store.sql.admin.SqlAdmin;
 import io.idempotent.internal.store.sql.schema.SchemaState;
 import io.idempotent.internal.support.background.Background;
 import io.idempotent.internal.support.settings.DatasourceName;
+import io.idempotent.internal.support.settings.FailedChecksException;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.spi.Monitoring;
@@ -55,6 +56,7 @@ public final class OneDatabase extends LazyDatabase implements Databases {
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
     private volatile Optional<SqlStore> checked = Optional.empty();
     private volatile List<String> lastProblems = List.of();
+    private volatile List<Problem> lastRejections = List.of();
     private volatile @Nullable Background background;
     private volatile boolean wasUnbound;
     private volatile boolean hasApplicationStarted;
@@ -102,7 +104,11 @@ public final class OneDatabase extends LazyDatabase implements Databases {
         wasUnbound = found == SchemaState.UNBOUND;
         // A problem that no migration fixes, such as a wrong datasource, must fail the deployment.
         boolean checksNow = found == SchemaState.SETTLED || found == SchemaState.UNKNOWN;
-        return checksNow ? datasourceProblems(check()) : List.of();
+        try {
+            return checksNow ? datasourceProblems(check()) : List.of();
+        } catch (FailedChecksException rejected) {
+            return rejected.problems();
+        }
     }
 
     private List<String> check() {
@@ -158,7 +164,8 @@ public final class OneDatabase extends LazyDatabase implements Databases {
         }
         // The database could not be opened, but its tables are not reported as missing now. A migration may have
         // created them just after that failure, so try to open the database once more.
-        return datasourceProblems(tryOpening());
+        List<String> remaining = tryOpening();
+        return lastRejections.isEmpty() ? datasourceProblems(remaining) : lastRejections;
     }
 
     void retry() {
@@ -192,8 +199,12 @@ public final class OneDatabase extends LazyDatabase implements Databases {
      */
     private List<String> tryOpening() {
         try {
+            lastRejections = List.of();
             open(Duration.ofNanos(Long.MAX_VALUE));
             return List.of();
+        } catch (FailedChecksException rejected) {
+            lastRejections = rejected.problems();
+            return List.of(String.valueOf(rejected.getMessage()));
         } catch (Exception failure) {
             List<String> problems = lastProblems;
             return problems.isEmpty() ? List.of(failure.getMessage() + ": " + failure.getCause()) : problems;

@@ -4,9 +4,13 @@ package io.idempotent.internal.store.datasource;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import io.idempotent.internal.store.sql.dialect.Dialects;
 import io.idempotent.internal.store.sql.schema.DatabaseLocation;
+import io.idempotent.internal.support.platform.DeclaredDatasources;
+import io.idempotent.internal.support.platform.DeclaredDatasources.Declaration;
 import io.idempotent.internal.support.platform.PersistenceUnits;
 import io.idempotent.internal.support.platform.ServerNames;
 import io.idempotent.internal.support.settings.Message;
@@ -14,11 +18,38 @@ import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.ServerLookup;
 
 /**
- * Warns if the library's records are not in the database that holds the application's data. This is not an error,
- * because the idempotent methods may write to another database than the persistence units.
+ * Reports that the library's records are not in the database that holds the application's data. That is an error only
+ * for the server's default datasource, because the idempotent methods may write to another database than the
+ * persistence units.
  */
 public record WrongDatabaseCheck(ServerLookup server, String datasource, DatabaseLocation records) {
     private static final String PLACE = "idempotent.datasource";
+
+    /** Returns an error if the setting names the server's default datasource, and all declared ones lead elsewhere. */
+    public List<Problem> errors(Supplier<List<Declaration>> declarations) {
+        List<Declaration> declared = ServerNames.isDefaultDatasource(datasource) ? declarations.get() : List.of();
+        if (declared.isEmpty() || !declared.stream().allMatch(this::isElsewhere)) {
+            return List.of();
+        }
+        return List.of(new Problem(
+                Message.DATABASE_WITHOUT_PERSISTENCE_UNIT,
+                PLACE,
+                "is " + datasource + ", the server's default, but the application's data is in "
+                        + declared.stream().map(Declaration::name).distinct().collect(Collectors.joining(" and "))
+                        + ", so a retry after a restart would run again; delete the setting, or name the datasource"
+                        + " that your methods write to" + Problem.HIDES_RECORDS));
+    }
+
+    /** A declaration without a usable name may stand for the server's default datasource. */
+    private boolean isElsewhere(Declaration declared) {
+        if (declared instanceof DeclaredDatasources.InJndi) {
+            return isElsewhere(declared.name());
+        }
+        return declared.isUsableAsSetting()
+                && DatabaseLocation.of(server, declared.name(), Dialects::find)
+                        .filter(other -> !other.isSameAs(records))
+                        .isPresent();
+    }
 
     /** Returns the warnings, given the datasource names of the application's persistence units. */
     public List<Problem> warnings(List<String> ofUnits) {

@@ -5,11 +5,9 @@ package io.idempotent.internal.store.redis;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -71,6 +69,7 @@ public final class RedisProbe {
     private final Duration timeout;
     private final AtomicBoolean isKnown = new AtomicBoolean();
     private volatile boolean wasRedirected;
+    private volatile Optional<String> eviction = Optional.empty();
 
     RedisProbe(Supplier<RedissonClient> client, String keyPrefix, Duration timeout) {
         this.client = client;
@@ -113,7 +112,7 @@ public final class RedisProbe {
             throw new IllegalStateException(wasRedirected ? CLUSTER_NODE : reason(failure), failure);
         }
         if (isKnown.compareAndSet(false, true)) {
-            warnings(client.get())
+            readWarnings()
                     .forEach(warning -> Warnings.log(new Problem(Message.UNSAFE_REDIS, "idempotent.redis", warning)));
         }
     }
@@ -198,11 +197,15 @@ public final class RedisProbe {
      * runs in a Lua script, because a client can send a script to any kind of Redis setup. {@code INFO} is used because
      * even servers that forbid {@code CONFIG} allow it.
      */
-    static List<String> warnings(RedissonClient client) {
+    List<String> readWarnings() {
         try {
-            Set<String> warnings = new LinkedHashSet<>();
-            readInfos(client).forEach(info -> warnings.addAll(warnings(info)));
-            return List.copyOf(warnings);
+            List<String> infos = readInfos(client.get());
+            eviction =
+                    infos.stream().flatMap(info -> findEviction(info).stream()).findFirst();
+            return infos.stream()
+                    .flatMap(info -> warnings(info).stream())
+                    .distinct()
+                    .toList();
         } catch (Throwable forbidden) {
             RedisSender.debug("Redis did not reply to INFO", forbidden);
             return List.of(
@@ -226,9 +229,7 @@ public final class RedisProbe {
 
     /** Returns warnings about the eviction policy and the version in one server's {@code INFO} output. */
     static List<String> warnings(String info) {
-        Map<String, String> facts = LINE.matcher(info)
-                .results()
-                .collect(Collectors.toMap(line -> line.group(1), line -> line.group(2), (first, second) -> first));
+        Map<String, String> facts = parse(info);
         List<String> warnings = new ArrayList<>();
         String policy = facts.getOrDefault("maxmemory_policy", "unknown");
         if (!policy.equals("noeviction")) {
@@ -241,6 +242,25 @@ public final class RedisProbe {
                     + ", the oldest version that is supported");
         }
         return warnings;
+    }
+
+    /** Returns the policy by which Redis evicts keys, if its first reply has shown that it does. */
+    public Optional<String> eviction() {
+        return eviction;
+    }
+
+    /** A server without a limit of memory evicts nothing, whatever its policy is. */
+    private static Optional<String> findEviction(String info) {
+        Map<String, String> facts = parse(info);
+        return Optional.ofNullable(facts.get("maxmemory_policy"))
+                .filter(policy -> !policy.equals("noeviction")
+                        && !facts.getOrDefault("maxmemory", "0").equals("0"));
+    }
+
+    private static Map<String, String> parse(String info) {
+        return LINE.matcher(info)
+                .results()
+                .collect(Collectors.toMap(line -> line.group(1), line -> line.group(2), (first, second) -> first));
     }
 
     private static boolean isRecent(String version) {

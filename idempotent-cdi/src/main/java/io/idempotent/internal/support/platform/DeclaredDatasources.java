@@ -16,6 +16,7 @@ import jakarta.annotation.Resource;
 import jakarta.annotation.sql.DataSourceDefinition;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Default;
+import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanContainer;
 
@@ -40,10 +41,20 @@ public final class DeclaredDatasources {
 
         /** Returns the datasource, or empty if the calling thread cannot find it. Creating a bean may throw. */
         Optional<DataSource> find(ServerLookup server, BeanContainer container);
+
+        /** Returns whether {@code idempotent.datasource} accepts the name. */
+        default boolean isUsableAsSetting() {
+            return false;
+        }
     }
 
     /** A datasource with a JNDI name, which {@code idempotent.datasource} accepts. */
     public record InJndi(String name) implements Declaration {
+        @Override
+        public boolean isUsableAsSetting() {
+            return true;
+        }
+
         @Override
         public Optional<DataSource> find(ServerLookup server, BeanContainer container) {
             return server.jndi(DataSource.class, name);
@@ -60,6 +71,11 @@ public final class DeclaredDatasources {
 
     /** A bean of the type {@code DataSource}, with any qualifier. */
     public record OfBean(Bean<?> bean) implements Declaration {
+        @Override
+        public boolean isUsableAsSetting() {
+            return bean.getName() != null || bean.getQualifiers().contains(Default.Literal.INSTANCE);
+        }
+
         @Override
         public String name() {
             if (bean.getName() != null) {
@@ -104,12 +120,25 @@ public final class DeclaredDatasources {
             List<ClassLoader> modules) {
         Stream<Declaration> ofBeans = Stream.concat(
                         container.getBeans(DataSource.class, Any.Literal.INSTANCE).stream(), beans.stream())
-                .filter(bean -> bean.getTypes().contains(DataSource.class))
+                .filter(bean -> bean.getTypes().contains(DataSource.class) && !exposesResources(bean.getBeanClass()))
                 .map(OfBean::new);
         return Stream.concat(ofBeans, Quarkus.isArc(container) ? Stream.empty() : ofServer(classes, modules))
                 .distinct()
                 .sorted(Comparator.comparing(Declaration::name))
                 .toList();
+    }
+
+    /** Returns whether the class produces datasources only in fields with {@code @Resource}, which count by themselves. */
+    private static boolean exposesResources(Class<?> type) {
+        List<Field> producers = DeclaredTypes.fields(type).stream()
+                .filter(field ->
+                        field.isAnnotationPresent(Produces.class) && DataSource.class.isAssignableFrom(field.getType()))
+                .toList();
+        return !producers.isEmpty()
+                && producers.stream().allMatch(field -> field.isAnnotationPresent(Resource.class))
+                && DeclaredTypes.methods(type).stream()
+                        .noneMatch(method -> method.isAnnotationPresent(Produces.class)
+                                && DataSource.class.isAssignableFrom(method.getReturnType()));
     }
 
     private static Stream<Declaration> ofServer(Collection<Class<?>> classes, List<ClassLoader> modules) {

@@ -3,10 +3,10 @@
 package io.idempotent.internal.support.platform;
 
 import java.util.List;
+import java.util.Optional;
 
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
-import io.idempotent.internal.support.settings.Warnings;
 
 /**
  * Warns at startup if the platform defeats checks that would otherwise find nothing. Other workarounds notice a missing
@@ -17,24 +17,23 @@ import io.idempotent.internal.support.settings.Warnings;
 public final class PlatformCheck {
     private PlatformCheck() {}
 
-    /** Runs the check with the class loaders of the application's modules. */
-    public static void run(List<ClassLoader> modules) {
-        warnInNativeImage();
+    /** Runs the check with the class loaders of the application's modules, and returns the errors. */
+    public static List<Problem> run(List<ClassLoader> modules) {
         EventLoop.checkNames();
         ReactiveTransactions.checkNames();
         modules.forEach(Weaving::checkNames);
         modules.forEach(MultiTenantJpa::checkNames);
         modules.forEach(HibernateSessions::checkNames);
+        return rejectNativeImage().stream().toList();
     }
 
-    private static void warnInNativeImage() {
-        if (System.getProperty("org.graalvm.nativeimage.imagecode") != null) {
-            Warnings.log(new Problem(
-                    Message.NATIVE_IMAGE,
-                    "the runtime",
-                    "a native image is not supported, because it hides fields from reflection. Different keys or"
-                            + " payloads can then look equal, and a call gets another call's result; run the"
-                            + " application on a JVM"));
-        }
+    private static Optional<Problem> rejectNativeImage() {
+        return Optional.ofNullable(System.getProperty("org.graalvm.nativeimage.imagecode"))
+                .map(any -> new Problem(
+                        Message.NATIVE_IMAGE,
+                        "the runtime",
+                        "a native image is not supported, because it hides fields from reflection. Different keys or"
+                                + " payloads can then look equal, and a call gets another call's result; run the"
+                                + " application on a JVM"));
     }
 }

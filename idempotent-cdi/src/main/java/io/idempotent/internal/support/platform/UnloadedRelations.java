@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
+import io.idempotent.internal.support.types.CollectionViews;
 import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.support.types.JdkClasses;
 import io.idempotent.internal.support.types.NotThreadSafe;
@@ -25,8 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The lazy relations in a result that an open unit of work of EclipseLink has not loaded yet. A serializer would load
  * them, and before the flush they lack the rows that the method has added. EclipseLink would also put such an outdated
- * list into its shared cache. This class calls no getter, so that it loads no relation that a field holds. But it
- * iterates the JDK's collections, and so loads a relation behind a view such as {@code Collections.unmodifiableList}.
+ * list into its shared cache. This class calls no getter, and looks behind views, so that it loads no relation.
  *
  * <p>Products: EclipseLink 4.0 and 5.0. Test: {@code DuplicateMomentsIT}.
  */
@@ -142,6 +142,10 @@ public final class UnloadedRelations {
     }
 
     private static Collection<?> readElements(Object container) {
+        Optional<Object> backing = CollectionViews.findBacking(container);
+        if (backing.isPresent()) {
+            return List.of(backing.get());
+        }
         if (container instanceof Map<?, ?> map) {
             return new ArrayList<>(map.values());
         }

@@ -5,6 +5,7 @@ package io.idempotent.internal.support.settings;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +27,7 @@ public record Problem(Message message, String place, String text) {
             ". A retry may then not match its earlier record, so deploy that change when no retry is pending";
 
     private static final int DEEPEST_CAUSE = 20;
+    private static final Pattern CONTROL_CHARACTERS = Pattern.compile("[\\p{Cc}\\u2028\\u2029]+");
 
     /** Formats a method as the place of a problem, for example {@code com.acme.Orders#pay(String)}. */
     public static String place(Method method) {
@@ -45,6 +47,16 @@ public record Problem(Message message, String place, String text) {
         return causes(failure).reduce(failure, (outer, inner) -> inner);
     }
 
+    /** Replaces line breaks and other control characters with spaces, so that a text cannot forge an entry of the log. */
+    public static String oneLine(String text) {
+        return CONTROL_CHARACTERS.matcher(text).replaceAll(" ");
+    }
+
+    /** Returns the remedy that suppresses a message, for a text that says when that is safe. */
+    public static String suppressing(String subject, Message message) {
+        return "add " + subject + ":" + message.number() + " to idempotent.suppress-checks";
+    }
+
     /** Returns the number of the message. */
     public String id() {
         return message.number();
@@ -57,6 +69,6 @@ public record Problem(Message message, String place, String text) {
 
     @Override
     public String toString() {
-        return message.id() + " " + place + ": " + text;
+        return oneLine(message.id() + " " + place + ": " + text);
     }
 }

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * methods return {@code Object}.
  */
 public final class DeclaredTypes {
+    /** Caches the declared methods of each class, because reflection copies all of them on every call. */
+    private static final PerClass<List<Method>> DECLARED = new PerClass<>(type -> List.of(type.getDeclaredMethods()));
+
     private DeclaredTypes() {}
 
     /** A {@link ParameterizedType} that is constructed at run time instead of being read from a declaration. */
@@ -85,6 +88,23 @@ public final class DeclaredTypes {
     /** Returns the {@link #methods} of each type in a class's {@link #hierarchy}, those of nearer types first. */
     public static Stream<Method> methodsInHierarchy(Class<?> type) {
         return hierarchy(type).stream().flatMap(each -> methods(each).stream());
+    }
+
+    /** Returns a method and all methods that it overrides or implements, also in a generic supertype. */
+    public static Stream<Method> declarations(Method method) {
+        Class<?> owner = method.getDeclaringClass();
+        return hierarchy(owner).stream()
+                .flatMap(type -> DECLARED.get(type).stream())
+                .filter(other -> other.getName().equals(method.getName()))
+                .filter(other -> Arrays.equals(other.getParameterTypes(), method.getParameterTypes())
+                        || Arrays.equals(parameters(other, owner), method.getParameterTypes()));
+    }
+
+    /** Returns the parameter types of a method, with the type variables resolved as {@code owner} binds them. */
+    public static Class<?>[] parameters(Method general, Class<?> owner) {
+        return Arrays.stream(general.getGenericParameterTypes())
+                .map(type -> raw(resolved(type, owner)))
+                .toArray(Class<?>[]::new);
     }
 
     /** Returns the {@link #fields} of a class and of its {@link #superclasses}, those of nearer classes first. */

@@ -46,15 +46,11 @@ final class CallKeyReader {
     private final ContentParts contents;
     private final BiConsumer<Message, String> warnings;
 
-    CallKeyReader(
-            String operation,
-            KeyType type,
-            List<CollisionRisk> ofTemplate,
-            ContentParts contents,
-            BiConsumer<Message, String> warnings) {
+    CallKeyReader(String operation, KeyType type, ContentParts contents, BiConsumer<Message, String> warnings) {
+
         this.contents = contents;
         this.warnings = warnings;
-        risks.addAll(ofTemplate);
+
         this.type = type;
         this.operation = operation;
     }

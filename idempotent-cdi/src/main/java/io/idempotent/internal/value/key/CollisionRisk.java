@@ -15,9 +15,6 @@ public sealed interface CollisionRisk {
      */
     record OnlyDefaults() implements CollisionRisk {}
 
-    /** The key reads no argument, although the method has parameters or is scheduled. */
-    record ConstantKey() implements CollisionRisk {}
-
     /** A number in the key is 0 and may be a field that was never set, because a primitive type cannot be null. */
     record Zero(String part) implements CollisionRisk {}
 

@@ -28,12 +28,6 @@ public record ContentParts(KeyTemplate keys) {
         return parts().findAny().isEmpty();
     }
 
-    /** Returns whether the key or the payload reads a parameter. */
-    public boolean reads(int parameter) {
-        return Stream.concat(keys.keyParts().stream(), keys.payloadParts().stream())
-                .anyMatch(part -> part instanceof Argument argument && argument.index() == parameter);
-    }
-
     /** Returns whether a parameter of this type is a context or a callback, which tells no submission from another. */
     public static boolean isContext(Type type) {
         return SupportedTypes.isContext(type);

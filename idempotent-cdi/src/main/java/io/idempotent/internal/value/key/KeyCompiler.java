@@ -115,7 +115,7 @@ public final class KeyCompiler {
      */
     public KeyTemplate compile(List<String> key, List<String> payload, boolean mayBeConstant) {
         List<Argument> marked = compileMarked();
-        List<CollisionRisk> risks = new ArrayList<>();
+
         List<List<Part>> parts =
                 key.isEmpty() ? marked.stream().map(List::<Part>of).toList() : compileTexts("key", key);
         if (parts.isEmpty()) {
@@ -125,22 +125,54 @@ public final class KeyCompiler {
                     Message.INVALID_EXPRESSION,
                     "two keys: remove either key or " + marked.get(0).label());
         } else if (problems.isEmpty() && !mayBeConstant && hasDistinctCalls() && !readsArguments(parts)) {
-            risks.add(new CollisionRisk.ConstantKey());
+
             reportProblem(
                     Message.CONSTANT_KEY,
                     "the key is the same for every call, so that only the first one would ever run: "
                             + (parameters.isEmpty() ? "" : remedy(true) + ", or ")
                             + (isScheduled() ? periodRemedy() + ", or " : "")
                             + "set whenSucceeded = RUN_AGAIN to prevent only concurrent runs, or includePrincipal ="
-                            + " true to let each caller run it once");
+                            + " true to let each caller run it once. If it must run only once at all, write payload = {}");
         }
         if (!problems.isEmpty()) {
             advice.onlyKeyPath().ifPresent(keyPaths::add);
         }
         return new KeyTemplate(
                 parts,
-                compileTexts("payload", payload).stream().flatMap(List::stream).toList(),
-                risks);
+                compileTexts("payload", payload).stream().flatMap(List::stream).toList());
+    }
+
+    /**
+     * Compiles the template of a method that takes the key of the current request. The template reads that key from a
+     * further argument, which follows those of the method.
+     *
+     * @param compared the indexes of the parameters that count as a whole, beside the expressions of the payload
+     */
+    public KeyTemplate compileForHeader(List<String> payload, List<Integer> compared) {
+        if (!compileMarked().isEmpty()) {
+            reportProblem(
+                    Message.EXPRESSION_WITH_REQUEST_KEY,
+                    "the key comes from the HTTP request; remove @IdempotencyKey, or remove 'type'");
+        }
+        Part key = new Argument(
+                parameters.size(), PropertyPath.none(), String.class, true, PartOptions.NONE, "of the request");
+        List<Part> values = new ArrayList<>();
+        compared.forEach(index -> values.add(compileWholeParameter(index)));
+        compileTexts("payload", payload).forEach(values::addAll);
+        return new KeyTemplate(List.of(List.of(key)), values);
+    }
+
+    private Part compileWholeParameter(int index) {
+        String label = "parameter " + (index + 1);
+        try {
+            return compileArgument(index, PropertyPath.none(), PartOptions.NONE, label, false);
+        } catch (UnusableValueException wrong) {
+            reportProblem(
+                    Message.INVALID_EXPRESSION,
+                    "the arguments of a retry are compared, but " + label + " " + wrong.getMessage()
+                            + "; set 'payload': " + remedy(false));
+            return constant("");
+        }
     }
 
     /**
@@ -201,13 +233,14 @@ public final class KeyCompiler {
         problems.add(new Problem(message, place, text));
     }
 
+    /** Proposes no values, because a key of amounts or other content would drop the second of two equal payments. */
     private String remedyForNoKey() {
-        String mark = "mark a parameter with @IdempotencyKey";
-        return parameters.isEmpty()
-                ? "add a parameter that identifies the call, and mark it with @IdempotencyKey"
-                : hasParameterNames
-                        ? remedy(true) + (advice.onlyKeyPath().isEmpty() ? "; put them" : "") + " in 'key', or " + mark
-                        : mark;
+        String naming = hasParameterNames && !parameters.isEmpty()
+                ? "Name it in 'key', as in key = \"#{order.id}\", or mark its parameter with @IdempotencyKey"
+                : "Mark its parameter with @IdempotencyKey";
+        return "the method needs the id of the thing that must happen once, such as an order or an event. " + naming
+                + ". Add a parameter if none has that id; equal amounts or other content do not make two calls duplicates."
+                + " If a REST request calls the method, set type = KeyType.HEADER instead, which takes the client's key";
     }
 
     private String remedy(boolean isKey) {

@@ -26,7 +26,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests methods with a key from the arguments. The HTTP module tests those with a key from the request. */
 class ReplyParameterCheckTest {
     static class Generic<R> {
-        @Idempotent(key = "#{id}")
+        @Idempotent(
+                key = "#{id}",
+                payload = {})
         public void inherited(String id, R response) {}
     }
 
@@ -34,10 +36,14 @@ class ReplyParameterCheckTest {
         @Idempotent(key = "#{id}")
         public void observer(String id, StreamObserver<String> response) {}
 
-        @Idempotent(key = "#{id}")
+        @Idempotent(
+                key = "#{id}",
+                payload = {})
         public void subtype(String id, ServerCallStreamObserver<String> response) {}
 
-        @Idempotent(key = "#{id}")
+        @Idempotent(
+                key = "#{id}",
+                payload = {})
         public String holders(String id, Holder<String> number, Holder<Boolean> accepted) {
             return id;
         }
@@ -64,7 +70,9 @@ class ReplyParameterCheckTest {
             return id;
         }
 
-        @Idempotent(key = "#{id}")
+        @Idempotent(
+                key = "#{id}",
+                payload = {})
         public void otherTypes(String id, Account.Holder holder, Consumer<String> progress, int[] amounts) {}
     }
 

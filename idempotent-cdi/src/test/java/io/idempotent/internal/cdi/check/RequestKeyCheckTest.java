@@ -20,8 +20,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RequestKeyCheckTest {
 
     private static final String NO_RESOURCE =
-            "the key comes from the HTTP request, but this is not a JAX-RS resource method; annotate the one that"
-                    + " serves the request";
+            "a one-time token needs a JAX-RS resource method; annotate the one that serves the request, or set type = HEADER";
+
+    private static final String NO_RESPONSE =
+            "'replayStatuses' is for a resource method that has a header key or returns a Response; use 'replayOn'";
 
     private static String problem(int id, String bean, String text) {
         return "IDEMPOTENT-" + id + " " + RequestKeyCheckTest.class.getName() + "$" + bean + "#call(): " + text;
@@ -30,30 +32,23 @@ class RequestKeyCheckTest {
     @Test
     void withoutTheModule_noKeyComesWithARequest() {
         assertThat(problems(Header.class, false))
-                .containsExactly(
-                        problem(
-                                132,
-                                "Header",
-                                "the key comes from the HTTP request, but idempotent-jaxrs-filter is not on the class"
-                                        + " path; add it, or use key expressions"),
-                        problem(133, "Header", NO_RESOURCE));
+                .containsExactly(problem(
+                        132,
+                        "Header",
+                        "the key comes from the HTTP request, but idempotent-jaxrs-filter is not on the class"
+                                + " path; add it, or use key expressions"));
     }
 
     @Test
-    void methodThatServesNoRequest_hasNoKey() {
-        assertThat(problems(Header.class, true)).containsExactly(problem(133, "Header", NO_RESOURCE));
+    void methodThatServesNoRequest_takesItsCallersKey() {
+        assertThat(problems(Header.class, true)).isEmpty();
     }
 
     @Test
     void keyExpressions_areForArguments() {
         assertThat(problems(WithKey.class, true))
                 .containsExactly(
-                        problem(133, "WithKey", NO_RESOURCE),
-                        problem(
-                                134,
-                                "WithKey",
-                                "the key comes from the HTTP request, which is compared as a whole; remove 'key' and"
-                                        + " 'payload'"));
+                        problem(134, "WithKey", "the key comes from the HTTP request; remove 'key', or remove 'type'"));
     }
 
     @Test
@@ -71,7 +66,7 @@ class RequestKeyCheckTest {
     void statusesThatCannotBeFinalResponses_areRejected() {
         assertThat(problems(Statuses.class, true))
                 .containsExactlyInAnyOrder(
-                        problem(133, "Statuses", NO_RESOURCE), status(409), status(401), status(500));
+                        problem(131, "Statuses", NO_RESPONSE), status(409), status(401), status(500));
     }
 
     private static String status(int status) {
@@ -84,12 +79,7 @@ class RequestKeyCheckTest {
 
     @Test
     void statusesOfArguments_areRejected() {
-        assertThat(problems(Arguments.class, true))
-                .containsExactly(problem(
-                        131,
-                        "Arguments",
-                        "'replayStatuses' is for a header key, or for a resource method whose Response is replayed;"
-                                + " use 'replayOn'"));
+        assertThat(problems(Arguments.class, true)).containsExactly(problem(131, "Arguments", NO_RESPONSE));
     }
 
     private static List<String> problems(Class<?> bean, boolean hasHttpModule) {

@@ -166,7 +166,7 @@ class LateCallsTest {
 
     @ParameterizedTest
     @CsvSource({"1, false", "48, true"})
-    void claimThatTakesUntilTheNextTick_isWarnedOf(int seconds, boolean warns) {
+    void claimThatTakesUntilTheNextTick_isRejected(int seconds, boolean isLate) {
         Ticks ticks = new Ticks(ticker);
         Call call = JobNode.call("schedule", store).on(schedule(0, 0));
         Supplier<Acquisition> claim = () -> store.acquire(call.reservation(Owner.fresh()));
@@ -174,8 +174,8 @@ class LateCallsTest {
 
         try (LogBook log = LogBook.open()) {
             assertThat(ticks.unlessMissed(call, () -> ticks.recheck(call, claim.get(), claim, true)))
-                    .containsInstanceOf(Acquisition.Acquired.class);
-            assertThat(log.warnings().toString().contains("IDEMPOTENT-772")).isEqualTo(warns);
+                    .containsInstanceOf(isLate ? Acquisition.Refused.class : Acquisition.Acquired.class);
+            assertThat(log.warnings().toString().contains("IDEMPOTENT-772")).isEqualTo(isLate);
         }
     }
 

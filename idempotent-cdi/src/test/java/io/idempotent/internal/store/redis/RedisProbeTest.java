@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.redis;
 
+import java.time.Duration;
+
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -21,13 +23,14 @@ class RedisProbeTest {
     @Test
     void evictionPolicy_isNamed() {
         REDIS.command("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
-        assertThat(RedisProbe.warnings(CLIENT.client()))
+        assertThat(new RedisProbe(() -> CLIENT.client(), "idempotent:", Duration.ofSeconds(5)).readWarnings())
                 .singleElement()
                 .asString()
                 .contains("allkeys-lru");
 
         REDIS.command("CONFIG", "SET", "maxmemory-policy", "noeviction");
-        assertThat(RedisProbe.warnings(CLIENT.client())).isEmpty();
+        assertThat(new RedisProbe(() -> CLIENT.client(), "idempotent:", Duration.ofSeconds(5)).readWarnings())
+                .isEmpty();
     }
 
     @Test

@@ -28,7 +28,7 @@ class WarningsTest {
     void mistakeIsLoggedOnce_andEachIncident() {
         for (int call = 0; call < 2; call++) {
             warnings.once(Message.PLACEHOLDER_KEY, "mistake");
-            warnings.each(Message.COMMITTED_AFTER_EXCEPTION, "incident " + call);
+            warnings.each(Message.FAILURE_WOULD_COMMIT, "incident " + call);
         }
 
         assertThat(log.warnings())
@@ -43,7 +43,7 @@ class WarningsTest {
     void isSuppressedByOperationOrClassOrEverywhere(String entry, int expected) {
         System.setProperty(SETTING, entry);
 
-        warnings.each(Message.COMMITTED_AFTER_EXCEPTION, "incident");
+        warnings.each(Message.FAILURE_WOULD_COMMIT, "incident");
 
         assertThat(log.warnings()).hasSize(expected);
     }

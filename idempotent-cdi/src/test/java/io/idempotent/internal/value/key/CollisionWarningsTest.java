@@ -43,6 +43,7 @@ class CollisionWarningsTest {
         warnings.check(
                 "op",
                 KeyTemplate.ofValues("op", new Object[] {key}, payload),
+                (message, text) -> reported.add(message.number()),
                 (message, text) -> reported.add(message.number()));
     }
 
@@ -102,7 +103,11 @@ class CollisionWarningsTest {
                 "value",
                 List.of("#{event.stringValue}", "#{optional(event.numberValue)}"),
                 Value.newBuilder().setStringValue("A").build());
-        warnings.check("op", key, (message, text) -> reported.add(message.number()));
+        warnings.check(
+                "op",
+                key,
+                (message, text) -> reported.add(message.number()),
+                (message, text) -> reported.add(message.number()));
         assertThat(key.parts()).isEqualTo(Keys.of("A", 0));
         assertThat(reported).containsExactly("321");
     }

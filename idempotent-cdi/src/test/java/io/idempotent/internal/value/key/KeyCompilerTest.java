@@ -33,11 +33,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests which key expressions fail deployment, and that each message lists the values that the method offers. */
 class KeyCompilerTest {
     private static final String CANDIDATES =
-            "list all the values that together identify a call, out of #{order.amount}, #{order.customer},"
+            "name the id of the thing that must happen once, with all its parts and without amounts or other content; the arguments have #{order.amount}, #{order.customer},"
                     + " #{order.number} and those nested in the arguments";
 
     private static final String IDS =
-            "list all the values that together identify a call, out of #{channel}, #{notifyId}";
+            "name the id of the thing that must happen once, with all its parts and without amounts or other content; the arguments have #{channel}, #{notifyId}";
 
     record Customer(String name, boolean active) {}
 
@@ -398,12 +398,14 @@ class KeyCompilerTest {
     @Test
     void constantKey_deploysOnlyIfIntended() throws NoSuchMethodException {
         assertThat(problems("one", List.of("nightly"), List.of(), false))
-                .containsExactly(new Problem(
-                        Message.CONSTANT_KEY,
-                        "one",
-                        "the key is the same for every call, so that only the first one would ever run: " + CANDIDATES
-                                + ", or set whenSucceeded = RUN_AGAIN to prevent only concurrent"
-                                + " runs, or includePrincipal = true to let each caller run it once"));
+                .containsExactly(
+                        new Problem(
+                                Message.CONSTANT_KEY,
+                                "one",
+                                "the key is the same for every call, so that only the first one would ever run: "
+                                        + CANDIDATES
+                                        + ", or set whenSucceeded = RUN_AGAIN to prevent only concurrent"
+                                        + " runs, or includePrincipal = true to let each caller run it once. If it must run only once at all, write payload = {}"));
         assertThat(texts("one", "#{'order'}", "nightly"))
                 .singleElement()
                 .asString()
@@ -513,8 +515,10 @@ class KeyCompilerTest {
     @Test
     void noKeyAtAll_andTwoKeys_areProblems() {
         assertThat(texts("one"))
-                .containsExactly("no key at all: " + CANDIDATES + "; put them in 'key', or mark a parameter with"
-                        + " @IdempotencyKey");
+                .singleElement()
+                .asString()
+                .contains("the id of the thing that must happen once", "type = KeyType.HEADER")
+                .doesNotContain("#{order.number}");
         assertThat(texts("marked", "#{other}"))
                 .containsExactly("two keys: remove either key or @IdempotencyKey channel");
         assertThat(texts("marked")).isEmpty();

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.HttpHeaders;
 
+import io.idempotent.internal.bridge.RequestKey;
 import io.idempotent.internal.bridge.RequestSender;
 
 /** Tells the core jar who has sent a JAX-RS request. It reads nothing until an idempotent call asks. */
@@ -28,11 +29,18 @@ public final class Credentials implements RequestSender {
 
     private final ContainerRequestContext request;
     private final Sender sender;
+    private final RequestKey key;
 
     private record Headers(Map<String, List<String>> values) {}
 
     /** Wraps a request whose filters have run. This must happen in a request filter. */
     public Credentials(ContainerRequestContext request) {
+        this(request, RequestKey.NONE);
+    }
+
+    /** Wraps such a request for the beans that it calls, which may use its key. */
+    public Credentials(ContainerRequestContext request, RequestKey key) {
+        this.key = key;
         this.request = request;
         this.sender = Sender.of(request);
     }
@@ -45,6 +53,11 @@ public final class Credentials implements RequestSender {
     @Override
     public Optional<Principal> principal() {
         return sender.principal();
+    }
+
+    @Override
+    public RequestKey key() {
+        return key;
     }
 
     @Override

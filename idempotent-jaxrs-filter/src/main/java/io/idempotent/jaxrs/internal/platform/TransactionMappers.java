@@ -39,12 +39,11 @@ public final class TransactionMappers {
      */
     public static void checkReplaced(FeatureContext context, Configuration application) {
         if (needsMapper(context, application)) {
-            Warnings.log(
+            Warnings.reject(
                     Message.MAPPER_NOT_REPLACED.id(),
                     "io.idempotent.jaxrs.Registration",
                     "is not registered, so a failed commit can get the response of an earlier request, even a success."
-                            + " Let JAX-RS load features as services, or add this class to your Application",
-                    null);
+                            + " Let JAX-RS load features as services, or add this class to your Application");
         }
     }
 

@@ -32,8 +32,8 @@ public final class WildFlyJson {
     /** Stands for an entity of the application that has no annotation. */
     private record Entity() {}
 
-    /** Warns if the server has chosen Jackson for an application that has not asked for it. */
-    public static void warnIfSwitched(Providers providers, Bridge bridge) {
+    /** Fails the deployment if the server has chosen Jackson for an application that has not asked for it. */
+    public static void rejectIfSwitched(Providers providers, Bridge bridge) {
         if (System.getProperty("jboss.server.name") == null || !bridge.usesRedisson()) {
             return;
         }
@@ -42,14 +42,13 @@ public final class WildFlyJson {
         if (writer != null
                 && writer.getClass().getName().startsWith("org.jboss.resteasy.plugins.providers.jackson.")
                 && !isSetByApplication()) {
-            Warnings.log(
+            Warnings.reject(
                     Message.JSON_SWITCHED_TO_JACKSON.id(),
                     PARAMETER,
                     "with Redisson, WildFly writes all responses with Jackson, which shows fields that have"
                             + " @JsonbTransient. Set this context-param in web.xml: false if the application used"
                             + " JSON-B before Redisson, or true if it used Jackson. With the wrong value, responses"
-                            + " show hidden fields",
-                    null);
+                            + " show hidden fields");
         }
     }
 

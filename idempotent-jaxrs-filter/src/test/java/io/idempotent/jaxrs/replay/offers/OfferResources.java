@@ -80,7 +80,11 @@ public final class OfferResources {
     }
 
     @Path("offers/NONE")
-    @Idempotent(key = "#{id}", shared = true, replayOn = Declined.class)
+    @Idempotent(
+            key = "#{id}",
+            shared = true,
+            replayOn = Declined.class,
+            payload = {})
     @ApplicationScoped
     public static class Unfiltered extends FurtherMethods {
         @POST
@@ -141,7 +145,11 @@ public final class OfferResources {
     }
 
     @Path("offers/HEADERS")
-    @Idempotent(key = "#{id}", shared = true, replayOn = Declined.class)
+    @Idempotent(
+            key = "#{id}",
+            shared = true,
+            replayOn = Declined.class,
+            payload = {})
     @ApplicationScoped
     @OfferProviders.WithHeaders
     public static class BehindHeaders extends Methods {
@@ -155,13 +163,21 @@ public final class OfferResources {
     }
 
     @Path("offers/DECLARED_HEADERS")
-    @Idempotent(key = "#{id}", shared = true, replayOn = Declined.class)
+    @Idempotent(
+            key = "#{id}",
+            shared = true,
+            replayOn = Declined.class,
+            payload = {})
     @ApplicationScoped
     @OfferProviders.WithDeclaredHeaders
     public static class BehindDeclaredHeaders extends FurtherMethods {}
 
     @Path("offers/DECLARED_ENVELOPE")
-    @Idempotent(key = "#{id}", shared = true, replayOn = Declined.class)
+    @Idempotent(
+            key = "#{id}",
+            shared = true,
+            replayOn = Declined.class,
+            payload = {})
     @ApplicationScoped
     @OfferProviders.WithDeclaredEnvelope
     public static class BehindDeclaredEnvelope extends Methods {}
@@ -180,7 +196,11 @@ public final class OfferResources {
     }
 
     @Path("offers/BY_ROLE")
-    @Idempotent(key = "#{id}", shared = true, replayOn = Declined.class)
+    @Idempotent(
+            key = "#{id}",
+            shared = true,
+            replayOn = Declined.class,
+            payload = {})
     @ApplicationScoped
     @OfferProviders.WithRoles
     public static class BehindRoles extends Methods {
@@ -201,7 +221,11 @@ public final class OfferResources {
     }
 
     @Path("offers/DECLARED")
-    @Idempotent(key = "#{id}", shared = true, replayOn = Declined.class)
+    @Idempotent(
+            key = "#{id}",
+            shared = true,
+            replayOn = Declined.class,
+            payload = {})
     @ApplicationScoped
     @OfferProviders.WithDeclared
     public static class BehindDeclared extends Methods {
@@ -215,7 +239,11 @@ public final class OfferResources {
     }
 
     @Path("offers/OPAQUE")
-    @Idempotent(key = "#{id}", shared = true, replayOn = Declined.class)
+    @Idempotent(
+            key = "#{id}",
+            shared = true,
+            replayOn = Declined.class,
+            payload = {})
     @ApplicationScoped
     @OfferProviders.WithOpaque
     public static class BehindOpaque extends Methods {

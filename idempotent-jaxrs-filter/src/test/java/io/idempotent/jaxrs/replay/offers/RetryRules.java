@@ -223,12 +223,11 @@ interface RetryRules {
     }
 
     @Test
-    default void cookieOfTheMethod_isNotReplayed() {
+    default void cookieOfTheMethod_isRejected() {
         Offer offer = new Offer(NONE, RESPONSE)
                 .returning(() -> Response.ok().header("Set-Cookie", "login=1").build());
 
-        assertThat(offer.responseTo(CLERK).headers().allValues("Set-Cookie")).containsExactly("login=1");
-        assertThat(offer.responseTo(CLERK).headers().allValues("Set-Cookie")).isEmpty();
+        assertThat(offer.responseTo(CLERK).statusCode()).isEqualTo(500);
     }
 
     /** Open Liberty throws like this if the reply to a commit is lost. */

@@ -108,7 +108,12 @@ final class ServerPart implements Part {
         wars.put(OrderRequests.DISTANT, pack(Libraries.own(), DISTANT_DATASOURCE, ""));
         wars.put(
                 OrderRequests.REDIS,
-                pack(Libraries.ownAndRedisson(), LOCAL_DATASOURCE, "idempotent.redis.address=" + redis.address()));
+                pack(
+                        Libraries.ownAndRedisson(),
+                        LOCAL_DATASOURCE,
+                        "idempotent.redis.address=" + redis.address(),
+                        "idempotent.redis.key-prefix=idempotent:",
+                        "idempotent.redis.retention=24h"));
         return deploy(directory, pool, wars);
     }
 

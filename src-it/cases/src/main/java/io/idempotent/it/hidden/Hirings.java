@@ -265,7 +265,10 @@ public abstract class Hirings {
     @Path("hirings/ARGUMENT")
     @ApplicationScoped
     @Transactional
-    @Idempotent(key = "#{id}", replayOn = Declined.class)
+    @Idempotent(
+            key = "#{id}",
+            replayOn = Declined.class,
+            payload = {})
     @Hiders.Pausable
     public static class HiringsByArgument extends Hirings {}
 
@@ -273,7 +276,9 @@ public abstract class Hirings {
     @Path("hirings/CLAIM")
     @ApplicationScoped
     @Transactional
-    @Idempotent(key = "#{id}")
+    @Idempotent(
+            key = "#{id}",
+            payload = {})
     @Hiders.Pausable
     public static class HiringsByClaim extends Hirings {}
 
@@ -289,7 +294,11 @@ public abstract class Hirings {
     @Path("hirings/SHARED")
     @ApplicationScoped
     @Transactional
-    @Idempotent(key = "#{id}", shared = true, replayOn = Declined.class)
+    @Idempotent(
+            key = "#{id}",
+            shared = true,
+            replayOn = Declined.class,
+            payload = {})
     @Hiders.Pausable
     public static class SharedHirings extends Hirings {}
 }

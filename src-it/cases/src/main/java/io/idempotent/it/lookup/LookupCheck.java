@@ -34,13 +34,24 @@ public final class LookupCheck {
     /** Returns the settings with which the application must start. */
     public static Map<String, String> settings(RedisProcess redis) {
         return Map.of(
-                "idempotent.store", "auto",
-                "idempotent.datasource", "default",
-                "idempotent.redis.address", redis.address(),
-                "idempotent.redis.timeout", "30s",
-                "idempotent.reconcile.interval", "1s",
-                "idempotent.http.allow-anonymous", "true",
-                "idempotent.http.token.keys", "test:" + "A".repeat(44));
+                "idempotent.store",
+                "auto",
+                "idempotent.datasource",
+                "default",
+                "idempotent.redis.address",
+                redis.address(),
+                "idempotent.redis.timeout",
+                "30s",
+                "idempotent.redis.key-prefix",
+                "idempotent:",
+                "idempotent.redis.retention",
+                "24h",
+                "idempotent.reconcile.interval",
+                "1s",
+                "idempotent.http.allow-anonymous",
+                "true",
+                "idempotent.http.token.keys",
+                "test:" + "A".repeat(44));
     }
 
     public void assertOnlyTheChosenBeansAreCalled() {

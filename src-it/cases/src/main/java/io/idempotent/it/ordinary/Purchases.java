@@ -192,12 +192,17 @@ public abstract class Purchases {
     @Path("purchases/EXPRESSION")
     @ApplicationScoped
     @Transactional
-    @Idempotent(key = "#{id}")
+    @Idempotent(
+            key = "#{id}",
+            payload = {})
     public static class PurchasesByExpression extends Purchases {}
 
     @Path("purchases/ALLOWING_EXPRESSION")
     @ApplicationScoped
     @Transactional
-    @Idempotent(key = "#{id}", anonymous = AnonymousAccess.ALLOW)
+    @Idempotent(
+            key = "#{id}",
+            anonymous = AnonymousAccess.ALLOW,
+            payload = {})
     public static class PurchasesByAllowingExpression extends Purchases {}
 }

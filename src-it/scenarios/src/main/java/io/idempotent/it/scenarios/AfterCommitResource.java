@@ -34,7 +34,10 @@ public class AfterCommitResource {
 
     @POST
     @Transactional
-    @Idempotent(name = "after-commit", key = "#{key}")
+    @Idempotent(
+            name = "after-commit",
+            key = "#{key}",
+            payload = {})
     public void place(@PathParam("key") String key, @QueryParam("fails") boolean fails) {
         Executor executor = findExecutor();
         afterCommit.run(() -> effects.addInTransaction(key + "-failed", AfterCommitResource::fail));

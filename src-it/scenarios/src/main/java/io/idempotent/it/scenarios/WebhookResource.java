@@ -40,7 +40,11 @@ public class WebhookResource {
     @Path("argument")
     @Consumes("text/plain")
     @Transactional(rollbackOn = Exception.class)
-    @Idempotent(name = "webhook-argument", key = "#{id}", anonymous = AnonymousAccess.ALLOW)
+    @Idempotent(
+            name = "webhook-argument",
+            key = "#{id}",
+            anonymous = AnonymousAccess.ALLOW,
+            payload = {})
     public Response argument(@HeaderParam("webhook-id") String id, String body) throws CheckedFailure {
         return booked(body);
     }

@@ -36,7 +36,12 @@ public class Stocktaking {
     @POST
     @Path("shelves/{shelf}")
     @Transactional
-    @Idempotent(name = "count-shelf", key = "#{shelf}", lease = "5s", maximumHold = "5s")
+    @Idempotent(
+            name = "count-shelf",
+            key = "#{shelf}",
+            lease = "5s",
+            maximumHold = "5s",
+            payload = {})
     public void countShelf(@PathParam("shelf") String shelf, @QueryParam("hangs") boolean hangs)
             throws InterruptedException {
         if (hangs) {

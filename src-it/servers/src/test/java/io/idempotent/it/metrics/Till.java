@@ -51,7 +51,8 @@ public class Till {
             key = "#{order}",
             recovery = Recovery.RECONCILE,
             lease = "10s",
-            anonymous = AnonymousAccess.ALLOW)
+            anonymous = AnonymousAccess.ALLOW,
+            payload = {})
     public String charge(@PathParam("order") String order, @QueryParam("hangs") boolean hangs)
             throws InterruptedException {
         System.getLogger("till").log(System.Logger.Level.INFO, "The charge has begun");

@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -35,6 +37,10 @@ public abstract class ServerProcess implements ServerUnderTest {
     private static final Pattern CAUSE = Pattern.compile(
             "IDEMPOTENT-2(02|60|61)|Address already in use|OutOfMemoryError|Exception while loading the app :(?! CDI deployment failure)"
                     + "|Exception while (preparing|deploying) the app|Autodeploy failed");
+
+    private static final Set<String> ADDRESSES_OF_REDIS = Set.of("IDEMPOTENT_REDIS_ADDRESS", "TEST_REDIS");
+    private static final Map<String, String> SETTINGS_OF_REDIS_ALONE =
+            Map.of("IDEMPOTENT_REDIS_KEY_PREFIX", "idempotent:", "IDEMPOTENT_REDIS_RETENTION", "24h");
 
     private final String name;
     private final String version;
@@ -149,6 +155,9 @@ public abstract class ServerProcess implements ServerUnderTest {
                                 recording.map(ClassArchive.Recording::options).orElseGet(archive::options));
             });
             program.environment().put("JAVA_HOME", jdk().home().toString());
+            if (!Collections.disjoint(environment.keySet(), ADDRESSES_OF_REDIS)) {
+                program.environment().putAll(SETTINGS_OF_REDIS_ALONE);
+            }
             program.environment().putAll(environment);
             process = Optional.of(ChildProcess.start(program, printed()));
         } catch (IOException failed) {

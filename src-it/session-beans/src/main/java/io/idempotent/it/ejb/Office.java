@@ -62,7 +62,7 @@ public class Office {
         }
     }
 
-    @Idempotent(name = "office-with-event", key = "#{order}")
+    @Idempotent(name = "office-with-event", key = "#{order}", payload = {})
     public void placeWithOwnEvent(String order, TransactionPhase phase) {
         events.fire(new Placed(order, phase));
     }

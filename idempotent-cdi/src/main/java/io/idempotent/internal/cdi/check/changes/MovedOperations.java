@@ -22,7 +22,7 @@ import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 
 /**
- * Warns if an operation has moved to another database, where it does not find its earlier records. Thread-safe.
+ * Rejects an operation that has moved to another database, where it does not find its earlier records. Thread-safe.
  *
  * <p>There are two signs of a move. A database may still have recent records of an operation that now runs elsewhere.
  * And each database stores a key shape for every annotated method, which for a method that runs elsewhere is
@@ -44,7 +44,7 @@ public final class MovedOperations {
     }
 
     /**
-     * Compares the operations with what the databases have stored, and warns of moved operations and changed keys. Call
+     * Compares the operations with what the databases have stored, and rejects moved operations and changed keys. Call
      * it whenever a database has been opened, because only then is it known which datasources lead to that database.
      *
      * @param methods the operations of the annotated methods
@@ -53,7 +53,7 @@ public final class MovedOperations {
     public void check(
             SqlStore opened, List<DeployedOperation> methods, Collection<String> operations, boolean hasTenants) {
         if (!datasources.hasNamed()) {
-            ChangedKeys.warn(SqlAdmin.of(opened).keyShapes(), methods, hasTenants, findings);
+            ChangedKeys.check(SqlAdmin.of(opened).keyShapes(), methods, hasTenants, findings);
             return;
         }
         for (Datasource each : datasources.all()) {
@@ -68,12 +68,14 @@ public final class MovedOperations {
     private void check(Datasource datasource, SqlAdmin admin, List<DeployedOperation> methods, boolean hasTenants) {
         List<DeployedOperation> here =
                 methods.stream().filter(each -> runsIn(each.name(), datasource)).toList();
-        ChangedKeys.warn(admin.keyShapes(), here, hasTenants, findings);
+        ChangedKeys.check(admin.keyShapes(), here, hasTenants, findings);
         SortedMap<String, String> elsewhere = new TreeMap<>();
         methods.stream()
                 .filter(each -> runsOutside(each.name(), datasource))
                 .forEach(each -> elsewhere.put(each.name(), ELSEWHERE));
-        admin.keyShapes().replace(elsewhere).forEach(operation -> warn(operation, datasource));
+        List<String> moved =
+                admin.keyShapes().replace(elsewhere, name -> findings.isSuppressed(problem(name, datasource)));
+        findings.reject(moved.stream().map(name -> problem(name, datasource)).toList());
         if (!recent.containsKey(datasource)) {
             recent.put(
                     datasource,
@@ -83,7 +85,7 @@ public final class MovedOperations {
         }
     }
 
-    /** Warns if another database has recent records of the operation. This method queries no database. */
+    /** Rejects the operation if another database has recent records of it. This method queries no database. */
     public void check(String operation) {
         recent.forEach((datasource, names) -> {
             if (runsOutside(operation, datasource)
@@ -91,7 +93,7 @@ public final class MovedOperations {
                             .operationNames()
                             .listedNames(operation)
                             .anyMatch(names::contains)) {
-                warn(operation, datasource);
+                findings.reject(List.of(problem(operation, datasource)));
             }
         });
     }
@@ -107,21 +109,20 @@ public final class MovedOperations {
         return !own.isEmpty() && own.stream().allMatch(datasource::differsFrom);
     }
 
-    private void warn(String operation, Datasource seenIn) {
+    private Problem problem(String operation, Datasource seenIn) {
         String earlier = datasources.all().stream()
                 .filter(seenIn::sharesTablesWith)
                 .findFirst()
                 .orElse(seenIn)
                 .name()
                 .name();
-        findings.warn(new Problem(
+        return new Problem(
                 Message.MOVED_OPERATION,
                 "operation '" + operation + "'",
                 "has moved to the datasource '"
                         + datasources.of(operation).iterator().next().name().name()
                         + "', and does not find the records that it left in '" + earlier
                         + "', so retries of earlier calls run again. If retries are pending, restore its datasource."
-                        + " Otherwise add " + operation + ":" + Message.MOVED_OPERATION.number()
-                        + " to idempotent.suppress-checks"));
+                        + " Otherwise " + Problem.suppressing(operation, Message.MOVED_OPERATION));
     }
 }

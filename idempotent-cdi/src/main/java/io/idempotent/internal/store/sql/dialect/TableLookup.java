@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
+import io.idempotent.internal.store.sql.CurrentSchema;
 import io.idempotent.internal.store.sql.Dialect;
 import io.idempotent.internal.store.sql.Dialect.IndexColumn;
 
@@ -41,7 +42,7 @@ sealed interface TableLookup {
         public Optional<String> schemaOf(Connection connection, String table) throws SQLException {
             try (PreparedStatement statement = connection.prepareStatement(query)) {
                 statement.setString(1, table.toUpperCase(Locale.ROOT));
-                statement.setString(2, connection.getSchema());
+                statement.setString(2, CurrentSchema.of(connection));
                 return readFirstValue(statement);
             }
         }

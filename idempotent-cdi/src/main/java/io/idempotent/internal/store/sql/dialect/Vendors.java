@@ -29,7 +29,7 @@ final class Vendors {
             new OldestVersion("Oracle", 19, 0),
             false,
             new Syntax("SYS_EXTRACT_UTC(SYSTIMESTAMP)", "FROM DUAL", "NUMBER(19)", "DBMS_LOB.SUBSTR(r.result, 1, 2)")
-                    .withLengthFunction("LENGTH")
+                    .withLengthFunction("LENGTHB")
                     .withTransactionId("DBMS_TRANSACTION.LOCAL_TRANSACTION_ID"),
             List.of(
                     Code.numbers(DUPLICATE, 1),
@@ -84,11 +84,16 @@ final class Vendors {
                     new Setting(
                             "SELECT 1 WHERE (@@OPTIONS & 512) <> 0",
                             "NOCOUNT is on, so the driver does not report whether a statement changed a row. Run"
-                                    + " SET NOCOUNT OFF as the datasource's initialization SQL.")));
+                                    + " SET NOCOUNT OFF as the datasource's initialization SQL."),
+                    // The driver reports the level that it has set, and misses one that initialization SQL has set.
+                    new Setting(
+                            "SELECT 1 FROM sys.dm_exec_sessions WHERE session_id = @@SPID AND transaction_isolation_level <> 2",
+                            "The session's isolation level is not READ COMMITTED. Remove SET TRANSACTION ISOLATION LEVEL"
+                                    + " from the datasource's initialization SQL.")));
 
     /**
-     * Describes Db2 for Linux, Unix and Windows. SQLCODE -911 is a lock timeout if its reason code is 68, and a
-     * deadlock otherwise. SQLCODE -913 can be either.
+     * Describes Db2 for Linux, Unix and Windows. SQLCODE -911 and -913 are lock timeouts if their reason code is 68, and
+     * deadlocks otherwise. Only -911 ends the transaction.
      */
     static final Vendor DB2 = new Vendor(
             "db2",
@@ -103,6 +108,7 @@ final class Vendors {
             List.of(
                     Code.numbers(DUPLICATE, -803),
                     Code.numbers(ROLLED_BACK, -911).withMessage("SQLERRMC=68\\b|\"68\""),
+                    Code.numbers(LOCKED, -913).withMessage("SQLERRMC=68\\b|\"68\""),
                     Code.numbers(TRANSIENT, -911, -913)),
             new LockWait.OfSession("VALUES CURRENT LOCK TIMEOUT", "SET CURRENT LOCK TIMEOUT ", Duration.ofSeconds(1)),
             TextEncoding.UNICODE.countingBytes(),

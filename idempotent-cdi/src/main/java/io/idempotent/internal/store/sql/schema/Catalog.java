@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
+import io.idempotent.internal.store.sql.CurrentSchema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +48,8 @@ public final class Catalog {
 
     /** Returns whether the connection's current schema has a table, view or synonym with this name. */
     public boolean hasTable(String table) throws SQLException {
-        ResultSet tables = metadata.getTables(connection.getCatalog(), connection.getSchema(), stored(table), null);
+        ResultSet tables =
+                metadata.getTables(connection.getCatalog(), CurrentSchema.of(connection), stored(table), null);
         return column(tables, "TABLE_NAME").stream().anyMatch(table::equalsIgnoreCase);
     }
 

@@ -141,9 +141,9 @@ final class DatabaseCheck {
     }
 
     /**
-     * Warns if the lease table or the table of document numbers lacks its primary key, or if the reservation table lacks
-     * an index on its id. Neither fails startup, because earlier releases accepted such tables. Without a primary key, an
-     * application works until two nodes insert the same row at once. Without the index, it is only slower.
+     * Reports if the lease table or the table of document numbers lacks its primary key, or if the reservation table lacks
+     * an index on its id. Without a primary key, an application works until two nodes insert the same row at once.
+     * Without the index, it is only slower.
      */
     private void warnOfMissingKeys() {
         try {

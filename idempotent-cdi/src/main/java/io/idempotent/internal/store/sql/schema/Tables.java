@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
+import io.idempotent.internal.store.sql.CurrentSchema;
 import io.idempotent.internal.store.sql.Dialect;
 import io.idempotent.internal.store.sql.Dialect.IndexColumn;
 import io.idempotent.internal.store.sql.Migration;
@@ -161,7 +162,7 @@ final class Tables {
     /** Returns the schema in which the statements look for the tables. Some drivers call it a catalog. */
     private String describeSearchedSchema() {
         try {
-            String schema = names.schema().orElse(connection.getSchema());
+            String schema = names.schema().orElse(CurrentSchema.of(connection));
             String name = schema != null || connection.getMetaData().supportsSchemasInDataManipulation()
                     ? schema
                     : connection.getCatalog();
@@ -286,6 +287,6 @@ final class Tables {
     private @Nullable String findSchema() throws SQLException {
         Optional<String> found =
                 names.schema().isPresent() ? names.schema() : dialect.schemaOf(connection, names.reservation());
-        return found.isPresent() ? found.get() : connection.getSchema();
+        return found.isPresent() ? found.get() : CurrentSchema.of(connection);
     }
 }

@@ -43,7 +43,8 @@ class VendorsTest {
             DB2/NT64             | 40001 |  -911 | Reason code "68".                       | ROLLED_BACK
             DB2/LINUXX8664       | 40001 |  -911 | SQLERRMC=2, DRIVER=4.68.68              | TRANSIENT
             DB2/LINUXX8664       | 40001 |  -911 |                                         | TRANSIENT
-            DB2/LINUXX8664       | 57033 |  -913 | SQLERRMC=68                             | TRANSIENT
+            DB2/LINUXX8664       | 57033 |  -913 | SQLERRMC=68                             | LOCKED
+            DB2/LINUXX8664       | 57033 |  -913 | SQLERRMC=2                              | TRANSIENT
             DB2/LINUXX8664       | 57014 |  -952 | processing was cancelled                | OTHER
             Apache Derby         | 23505 | 30000 | duplicate key value                     | DUPLICATE
             Apache Derby         | 23502 | 30000 | cannot accept a NULL value              | OTHER

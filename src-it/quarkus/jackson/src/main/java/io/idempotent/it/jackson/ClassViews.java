@@ -63,13 +63,18 @@ public abstract class ClassViews {
     @RequestScoped
     @Transactional
     @JsonView(Staff.Open.class)
-    @Idempotent(key = "#{id}")
+    @Idempotent(
+            key = "#{id}",
+            payload = {})
     public static class ByArgument extends ClassViews {}
 
     @Path("class-view/claimed")
     @RequestScoped
     @Transactional
     @JsonView(Staff.Open.class)
-    @Idempotent(key = "#{id}", durability = Durability.CLAIMED)
+    @Idempotent(
+            key = "#{id}",
+            durability = Durability.CLAIMED,
+            payload = {})
     public static class Claimed extends ClassViews {}
 }

@@ -78,12 +78,17 @@ public abstract class JacksonShapes {
     @Path("jackson/argument")
     @RequestScoped
     @Transactional
-    @Idempotent(key = "#{id}")
+    @Idempotent(
+            key = "#{id}",
+            payload = {})
     public static class ByArgument extends JacksonShapes {}
 
     @Path("jackson/claimed")
     @RequestScoped
     @Transactional
-    @Idempotent(key = "#{id}", durability = Durability.CLAIMED)
+    @Idempotent(
+            key = "#{id}",
+            durability = Durability.CLAIMED,
+            payload = {})
     public static class Claimed extends JacksonShapes {}
 }

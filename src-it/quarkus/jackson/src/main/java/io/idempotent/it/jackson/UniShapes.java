@@ -74,6 +74,9 @@ public abstract class UniShapes {
 
     @Path("uni/argument")
     @RequestScoped
-    @Idempotent(key = "#{id}", recovery = Recovery.RETRY)
+    @Idempotent(
+            key = "#{id}",
+            recovery = Recovery.RETRY,
+            payload = {})
     public static class ByArgument extends UniShapes {}
 }

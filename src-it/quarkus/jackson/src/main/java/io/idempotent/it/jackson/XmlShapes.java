@@ -118,6 +118,8 @@ public abstract class XmlShapes {
     @Path("xml/argument")
     @ApplicationScoped
     @Transactional
-    @Idempotent(key = "#{id}")
+    @Idempotent(
+            key = "#{id}",
+            payload = {})
     public static class XmlByExpression extends XmlShapes {}
 }

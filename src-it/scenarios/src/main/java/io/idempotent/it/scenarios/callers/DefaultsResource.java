@@ -46,7 +46,10 @@ public class DefaultsResource {
 
         @Override
         @Transactional
-        @Idempotent(name = "defaults-cdi", key = "#{event}")
+        @Idempotent(
+                name = "defaults-cdi",
+                key = "#{event}",
+                payload = {})
         public void book(String ending, String event) throws Exception {
             failures.writeAndFail(ending, event, new Exception(ending));
         }

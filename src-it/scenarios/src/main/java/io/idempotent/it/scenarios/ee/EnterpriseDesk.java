@@ -25,7 +25,10 @@ public class EnterpriseDesk {
      * @return the receipt
      * @throws CheckedFailure where that is the end
      */
-    @Idempotent(name = "enterprise", key = "#{key}")
+    @Idempotent(
+            name = "enterprise",
+            key = "#{key}",
+            payload = {})
     public Receipt book(String key, End end) throws CheckedFailure {
         return work.perform(key, "1", end);
     }

@@ -42,7 +42,11 @@ public class EnterpriseWebhook {
     @POST
     @Consumes("text/plain")
     @Produces("application/json")
-    @Idempotent(name = "enterprise-webhook", key = "#{id}", anonymous = AnonymousAccess.ALLOW)
+    @Idempotent(
+            name = "enterprise-webhook",
+            key = "#{id}",
+            anonymous = AnonymousAccess.ALLOW,
+            payload = {})
     public Response receive(@HeaderParam("webhook-id") String id, @PathParam("status") int status, String body)
             throws CheckedFailure {
         Receipt receipt = work.perform(body, "1", End.NORMAL);

@@ -29,7 +29,11 @@ public class GuestResource {
     @POST
     @Path("webhook/argument")
     @Transactional
-    @Idempotent(name = "webhook-argument", key = "#{id}", anonymous = AnonymousAccess.ALLOW)
+    @Idempotent(
+            name = "webhook-argument",
+            key = "#{id}",
+            anonymous = AnonymousAccess.ALLOW,
+            payload = {})
     public String receiveById(@HeaderParam(OrderResource.KEY) String id, String event) {
         return Orders.create();
     }

@@ -18,7 +18,11 @@ public class Orders {
     }
 
     @Transactional
-    @Idempotent(name = "place", key = "#{key}", includePrincipal = true)
+    @Idempotent(
+            name = "place",
+            key = "#{key}",
+            includePrincipal = true,
+            payload = {})
     public String place(String key, String cart) {
         return create();
     }

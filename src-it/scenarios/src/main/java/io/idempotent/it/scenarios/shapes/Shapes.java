@@ -172,12 +172,17 @@ public abstract class Shapes {
     @Path("shapes/argument")
     @RequestScoped
     @Transactional
-    @Idempotent(key = "#{id}")
+    @Idempotent(
+            key = "#{id}",
+            payload = {})
     public static class ByArgument extends Shapes {}
 
     @Path("shapes/claimed")
     @RequestScoped
     @Transactional
-    @Idempotent(key = "#{id}", durability = Durability.CLAIMED)
+    @Idempotent(
+            key = "#{id}",
+            durability = Durability.CLAIMED,
+            payload = {})
     public static class Claimed extends Shapes {}
 }

@@ -130,7 +130,8 @@ public abstract class TaskResource {
             key = "#{title}",
             whenInProgress = WhenInProgress.WAIT,
             waitLimit = TaskResource.WAIT_LIMIT,
-            anonymous = AnonymousAccess.ALLOW)
+            anonymous = AnonymousAccess.ALLOW,
+            payload = {})
     public static class ParamBean extends TaskResource {}
 
     @Path("tasks/BEAN/OPTIONAL_PARAM")
@@ -141,6 +142,7 @@ public abstract class TaskResource {
             key = "#{title}",
             whenInProgress = WhenInProgress.WAIT,
             waitLimit = TaskResource.WAIT_LIMIT,
-            anonymous = AnonymousAccess.ALLOW)
+            anonymous = AnonymousAccess.ALLOW,
+            payload = {})
     public static class OptionalParamBean extends TaskResource {}
 }

@@ -18,7 +18,10 @@ public class WrongDesk {
      * @return what it was given
      */
     @Transactional
-    @Idempotent(name = "wrong", key = "#{order}")
+    @Idempotent(
+            name = "wrong",
+            key = "#{order}",
+            payload = {})
     public String book(String orderNo) {
         return orderNo;
     }

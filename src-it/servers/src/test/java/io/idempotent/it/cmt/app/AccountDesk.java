@@ -25,19 +25,28 @@ public class AccountDesk {
     @Inject
     Fate fate;
 
-    @Idempotent(name = "enterprise-required", key = "#{key}")
+    @Idempotent(
+            name = "enterprise-required",
+            key = "#{key}",
+            payload = {})
     public String required(Ending ending, String key) throws Rejected {
         return book(ending, key);
     }
 
     @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
-    @Idempotent(name = "enterprise-requires-new", key = "#{key}")
+    @Idempotent(
+            name = "enterprise-requires-new",
+            key = "#{key}",
+            payload = {})
     public String requiresNew(Ending ending, String key) throws Rejected {
         return book(ending, key);
     }
 
     @TransactionAttribute(TransactionAttributeType.MANDATORY)
-    @Idempotent(name = "enterprise-mandatory", key = "#{key}")
+    @Idempotent(
+            name = "enterprise-mandatory",
+            key = "#{key}",
+            payload = {})
     public String mandatory(Ending ending, String key) throws Rejected {
         return book(ending, key);
     }

@@ -22,19 +22,21 @@ public class CdiDesk {
     @PersistenceContext
     EntityManager entities;
 
-    @Idempotent
+    @Idempotent(payload = {})
     @Transactional
     public void required(@IdempotencyKey String key, boolean fails) {
         book(key, fails);
     }
 
-    @Idempotent(durability = Durability.DURABLE)
+    @Idempotent(
+            durability = Durability.DURABLE,
+            payload = {})
     @Transactional
     public void reserved(@IdempotencyKey String key, boolean fails) {
         book(key, fails);
     }
 
-    @Idempotent
+    @Idempotent(payload = {})
     @Transactional(TxType.REQUIRES_NEW)
     public void requiresNew(@IdempotencyKey String key, boolean fails) {
         book(key, fails);

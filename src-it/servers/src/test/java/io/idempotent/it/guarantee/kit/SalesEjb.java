@@ -17,7 +17,10 @@ public class SalesEjb {
     @Inject
     Programs programs;
 
-    @Idempotent(name = "ejb", key = "#{id}")
+    @Idempotent(
+            name = "ejb",
+            key = "#{id}",
+            payload = {})
     public void sell(Program program, String id) {
         programs.run(program, id);
     }

@@ -24,7 +24,10 @@ public class SalesResource {
     Programs programs;
 
     @Transactional
-    @Idempotent(name = "java", key = "#{id}")
+    @Idempotent(
+            name = "java",
+            key = "#{id}",
+            payload = {})
     public void sell(Program program, String id) {
         programs.run(program, id);
     }

@@ -108,7 +108,11 @@ public class Orders {
             addCart(database, name);
         }
 
-        @Idempotent(name = "ship", key = "#{name}", recovery = Recovery.RETRY)
+        @Idempotent(
+                name = "ship",
+                key = "#{name}",
+                recovery = Recovery.RETRY,
+                payload = {})
         public CompletionStage<String> ship(String name, CompletionStage<String> carrier) {
             addCart(database, name);
             return carrier;

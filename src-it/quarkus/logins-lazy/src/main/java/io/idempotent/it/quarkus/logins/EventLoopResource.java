@@ -53,14 +53,23 @@ public class EventLoopResource {
 
     @POST
     @Path("bean")
-    @Idempotent(name = "loop-principal", key = "#{key}", includePrincipal = true, recovery = Recovery.RETRY)
+    @Idempotent(
+            name = "loop-principal",
+            key = "#{key}",
+            includePrincipal = true,
+            recovery = Recovery.RETRY,
+            payload = {})
     public Uni<String> includingPrincipal(@HeaderParam(OrderResource.KEY) String key, String cart) {
         return order();
     }
 
     @POST
     @Path("webhook")
-    @Idempotent(name = "loop-webhook", key = "#{id}", recovery = Recovery.RETRY)
+    @Idempotent(
+            name = "loop-webhook",
+            key = "#{id}",
+            recovery = Recovery.RETRY,
+            payload = {})
     public Uni<String> receive(@HeaderParam(OrderResource.KEY) String id, String event) {
         return order();
     }

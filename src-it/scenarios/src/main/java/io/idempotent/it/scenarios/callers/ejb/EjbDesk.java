@@ -57,7 +57,8 @@ public class EjbDesk implements Failures.Desk {
     @Idempotent(
             name = "defaults-ejb",
             key = "#{event}",
-            replayOn = {Listed.class, Stored.class})
+            replayOn = {Listed.class, Stored.class},
+            payload = {})
     public void book(String ending, String event) throws Exception {
         failures.writeAndFail(ending, event, exception(ending));
     }

@@ -32,7 +32,10 @@ public class EjbResource {
 
     @POST
     @Path("claimed/{ending}/{event}")
-    @Idempotent(name = "defaults-ejb-claimed", key = "#{event}")
+    @Idempotent(
+            name = "defaults-ejb-claimed",
+            key = "#{event}",
+            payload = {})
     public String claimed(@PathParam("ending") String ending, @PathParam("event") String event) throws Exception {
         return String.valueOf(
                 failures.writeAndFail(ending, event, EjbDesk.exception(ending)).getStatus());

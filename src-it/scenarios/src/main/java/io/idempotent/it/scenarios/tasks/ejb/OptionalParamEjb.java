@@ -19,5 +19,6 @@ import io.idempotent.it.scenarios.tasks.TaskResource;
         key = "#{title}",
         whenInProgress = WhenInProgress.WAIT,
         waitLimit = TaskResource.WAIT_LIMIT,
-        anonymous = AnonymousAccess.ALLOW)
+        anonymous = AnonymousAccess.ALLOW,
+        payload = {})
 public class OptionalParamEjb extends TaskResource {}

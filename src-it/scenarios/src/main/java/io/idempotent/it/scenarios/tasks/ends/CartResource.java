@@ -54,7 +54,9 @@ public class CartResource {
 
     @POST
     @Path("KEY_EXPRESSION")
-    @Idempotent(key = "#{key}")
+    @Idempotent(
+            key = "#{key}",
+            payload = {})
     public int writeWithKeyExpression(
             @QueryParam("key") String key,
             @QueryParam("ending") Ending ending,

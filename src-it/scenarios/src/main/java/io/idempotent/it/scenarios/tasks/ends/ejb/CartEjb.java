@@ -48,7 +48,9 @@ public class CartEjb {
 
     @POST
     @Path("KEY_EXPRESSION")
-    @Idempotent(key = "#{key}")
+    @Idempotent(
+            key = "#{key}",
+            payload = {})
     public int writeWithKeyExpression(
             @QueryParam("key") String key,
             @QueryParam("ending") Ending ending,

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.calls.transactions;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+import jakarta.transaction.UserTransaction;
+
+import io.idempotent.Idempotency;
+import io.idempotent.IdempotentOperation;
+import io.idempotent.WhenSucceeded;
+import io.idempotent.calls.Ledger;
+import io.idempotent.testing.Application;
+import io.idempotent.testing.OnDatabases;
+import io.idempotent.testing.TestDatabase;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The rows that the library inserts in a caller's transaction leave that caller's {@code LAST_INSERT_ID()} alone. */
+@OnDatabases(TestDatabase.MARIADB)
+class GeneratedIdTest {
+    private final TestDatabase database;
+
+    GeneratedIdTest(TestDatabase database) {
+        this.database = database;
+    }
+
+    @Test
+    void callLockAndBatch_seeTheCallersId_andSoDoesTheCallerAfterThem() throws Exception {
+        Map<String, String> settings =
+                Map.of("idempotent.datasource", "default", "idempotent.suppress-checks", "*:735");
+        try (Application application = Application.start(database, settings, Ledger.class)) {
+            application.execute(Ledger.table(database) + " AUTO_INCREMENT = 5000");
+            Idempotency idempotency = application.bean(Idempotency.class);
+            IdempotentOperation<Void> line = idempotency.operation("line").build();
+            IdempotentOperation<Void> lock = idempotency
+                    .operation("lock")
+                    .whenSucceeded(WhenSucceeded.RUN_AGAIN)
+                    .build();
+            List<Long> seen = new ArrayList<>();
+            Runnable readId = () -> seen.add(application.number("SELECT LAST_INSERT_ID()"));
+            UserTransaction transaction = com.arjuna.ats.jta.UserTransaction.userTransaction();
+
+            transaction.begin();
+            application.bean(Ledger.class).add("order");
+            line.key("first").run(readId::run);
+            line.key("first").run(readId::run);
+            lock.key("order").run(readId::run);
+            line.runBatch(List.of("second", "third"), line::key, item -> readId.run());
+            readId.run();
+            transaction.commit();
+
+            assertThat(seen).hasSize(5).containsOnly(5000L);
+        }
+    }
+}
