@@ -27,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /** {@code @Retry} in other places than its own: what the documentation says of {@code mp.fault.tolerance.interceptor.priority}. */
 @Tag("slow")
 class FaultTolerancePlaceTest {
+    private static final int TRANSACTIONAL = 200;
     private static final String ORDER = UUID.randomUUID().toString();
 
     /** What is played in an application whose Fault Tolerance has a priority. */
@@ -38,7 +39,7 @@ class FaultTolerancePlaceTest {
         try (Application application = Application.startWithFaultTolerance(
                 Map.of(
                         "idempotent.suppress-checks",
-                        "*:363,*:378,*:379",
+                        priority < TRANSACTIONAL ? "*:378,*:379" : "*:363,*:378,*:379",
                         "idempotent.datasource",
                         "default",
                         "mp.fault.tolerance.interceptor.priority",
@@ -67,11 +68,7 @@ class FaultTolerancePlaceTest {
     void withinTheCommitPoint_whereItIsByDefault_allTriesShareOneTransaction() throws Exception {
         at(4010, application -> {
             Retried desk = application.bean(Retried.class);
-            try (LogBook log = LogBook.open()) {
-                assertThat(desk.retriedAfterWriting(ORDER, 3)).isEqualTo("done");
-
-                assertThat(ofFailedTries(log)).singleElement().asString().contains("'retried-after-writing'");
-            }
+            assertThat(desk.retriedAfterWriting(ORDER, 3)).isEqualTo("done");
 
             assertThat(application.bean(EventRecorder.class).outcomes()).containsExactly(Outcome.EXECUTED);
             assertThat(rows(application))

@@ -109,8 +109,9 @@ class LiteTest {
     void storeThatIsNamedOnlyAtTheStart() {
         LiteBuild.into(folder, Map.of(), Program.Desk.class, Program.Entrance.class);
         assertThat(problems(catchThrowable(() -> LiteApplication.start(folder, Map.of()))))
-                .containsExactly("IDEMPOTENT-204 idempotent.store: there is no store; set idempotent.datasource,"
-                        + " idempotent.redis.address, or both");
+                .singleElement()
+                .asString()
+                .startsWith("IDEMPOTENT-204 idempotent.datasource: there is no store, and the application declares no");
         try (LiteApplication application = LiteApplication.start(folder, MEMORY)) {
             assertThat(call(application, "book A-1 5")).isEqualTo("Receipt[number=A-1, amount=5, execution=1]");
         }

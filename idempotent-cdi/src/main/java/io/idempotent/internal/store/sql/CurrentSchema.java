@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class CurrentSchema {
     private CurrentSchema() {}
 
-    /** Returns the name without the blanks with which Db2's driver pads it, or null if the database has no schemas. */
+    /** Returns the name without the blanks with which some drivers pad it, or null if the database has no schemas. */
     public static @Nullable String of(Connection connection) throws SQLException {
         String name = connection.getSchema();
         return name == null ? null : name.stripTrailing();

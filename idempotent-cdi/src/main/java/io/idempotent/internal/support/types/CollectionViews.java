@@ -39,6 +39,7 @@ public final class CollectionViews {
     }
 
     /** Follows the fields of views, and writes no other object. */
+    @NotThreadSafe
     private static final class FieldReader extends ObjectOutputStream {
         private @Nullable Object backing;
 

@@ -519,6 +519,25 @@ public abstract class ServerSuite implements Reported {
 
     @Test
     @Order(3)
+    @DisplayName("request's key on a bare endpoint and a service")
+    void keyOfTheRequest() {
+        PlainDefaults defaults = new PlainDefaults(http());
+        defaults.assertHeaderIsTheKey("bare");
+        defaults.assertHeaderIsTheKey("service");
+    }
+
+    @Test
+    @Order(3)
+    @DisplayName("failures that do not become final")
+    void undeclaredFailures() {
+        PlainDefaults defaults = new PlainDefaults(http());
+        defaults.assertCaughtFailureDoesNotCommit();
+        defaults.assertEarlyEventRunsAgain();
+        defaults.assertReleaseJoinsItsCaller();
+    }
+
+    @Test
+    @Order(3)
     @DisplayName("joined transaction that rolls back")
     void joinedTransaction() {
         String key = fresh();

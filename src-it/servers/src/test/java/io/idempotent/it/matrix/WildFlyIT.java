@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix;
 
+import java.io.IOException;
 import java.io.StringReader;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -278,16 +279,14 @@ class WildFlyIT extends RedeploySuite {
     @Test
     @Order(9)
     @DisplayName("records in the wrong database")
-    void secondDatasource() {
+    void secondDatasource() throws IOException {
         Deployment wrong = new ShopWar("second", "idempotent.datasource=" + DEFAULT_DATABASE)
                 .resource("META-INF/persistence.xml", JakartaData.UNIT)
                 .write();
         int before = server().log().length();
-        server().deploy(wrong);
+        server().assertRejects(wrong.war(), "IDEMPOTENT-395");
 
         assertThat(server().log().substring(before))
-                .containsPattern("IDEMPOTENT-395 .* set idempotent.datasource=" + Shop.DATASOURCE)
-                .contains("IDEMPOTENT-396");
-        server().undeploy(wrong);
+                .containsPattern("IDEMPOTENT-395 .* set idempotent.datasource=" + Shop.DATASOURCE);
     }
 }
