@@ -51,19 +51,19 @@ data class Batch(val first: Payment, val all: List<Payment>, val byName: Map<Str
 @ApplicationScoped
 open class Till {
     @Transactional
-    @Idempotent(key = ["#{order}"], payload = {})
+    @Idempotent(key = ["#{order}"], payload = [])
     open fun pay(order: String, payment: Payment): Payment = payment
 
     @Transactional
-    @Idempotent(key = ["#{order}"], payload = {})
+    @Idempotent(key = ["#{order}"], payload = [])
     open fun batch(order: String, batch: Batch): Batch = batch
 
     @Transactional
-    @Idempotent(key = ["#{order}"], payload = {})
+    @Idempotent(key = ["#{order}"], payload = [])
     open fun decline(order: String): Declined = Declined
 
     @Transactional
-    @Idempotent(key = ["#{order}"], payload = {})
+    @Idempotent(key = ["#{order}"], payload = [])
     open fun iban(order: String, text: String): Iban = Iban(text)
 }
 
@@ -103,13 +103,13 @@ class Checkout : Function<Any, List<String>> {
 @ApplicationScoped
 open class Suspending {
     @Transactional
-    @Idempotent(key = ["#{order}"], payload = {})
+    @Idempotent(key = ["#{order}"], payload = [])
     open suspend fun pay(order: String): String = order
 }
 
 @ApplicationScoped
 open class Wrapping {
     @Transactional
-    @Idempotent(key = ["#{order}"], payload = {})
+    @Idempotent(key = ["#{order}"], payload = [])
     open fun pay(order: String): Result<String> = Result.success(order)
 }

@@ -91,7 +91,7 @@ class SafeDefaultsTest {
             assertThat(desk.book("E-1")).isEqualTo(desk.book("E-1")).isNotEqualTo(desk.book("E-2"));
             assertThat(application.number("SELECT COUNT(*) FROM idempotency_reservation"))
                     .isEqualTo(2);
-            assertThat(log.said()).anyMatch(line -> line.contains("at default, chosen as the only datasource"));
+            assertThat(log.activity()).anyMatch(line -> line.contains("at default, chosen as the only datasource"));
         }
     }
 
@@ -115,6 +115,29 @@ class SafeDefaultsTest {
             Charges charges = application.bean(Charges.class);
 
             assertThat(charges.charge("A-1")).isEqualTo(charges.charge("A-1")).isNotEqualTo(charges.charge("A-2"));
+        }
+    }
+
+    record Credit(int amount) {}
+
+    record Debit(int amount) {}
+
+    @ApplicationScoped
+    static class Bookings {
+        @Transactional
+        @Idempotent(key = "#{id}", payload = "#{booking}")
+        String book(String id, Object booking) {
+            return booking.toString();
+        }
+    }
+
+    @Test
+    void payloadThatLooksLikeOneOfAnotherType_isRejected() {
+        try (Application application = Application.start(Map.of(), Bookings.class)) {
+            Bookings bookings = application.bean(Bookings.class);
+            bookings.book("B-1", new Credit(5));
+
+            assertThatThrownBy(() -> bookings.book("B-1", new Debit(5))).hasMessageContaining("IDEMPOTENT-320");
         }
     }
 

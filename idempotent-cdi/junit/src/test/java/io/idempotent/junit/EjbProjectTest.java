@@ -4,6 +4,7 @@ package io.idempotent.junit;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 
 import io.idempotent.testing.Page;
@@ -88,6 +89,41 @@ class EjbProjectTest extends AbstractProjectTest {
 
         assertFails("UsesTill", "<" + name + "> in");
         assertPasses("UsesOther");
+    }
+
+    @Test
+    void failedDeployment_isReportedOnceForAClass() throws IOException {
+        compile("""
+                @Dependent class Till { @Idempotent public void run() {} }
+                @IdempotentTest class Selling { @Inject Till till; @Test void one() {} @Test void two() {} }
+                """);
+
+        assertFails("Selling", "IDEMPOTENT-110");
+    }
+
+    @Test
+    void attributeOnWhichServersDiffer_isRejected() throws IOException {
+        // The compiler repeats the method only in a public class, which needs a file of its own.
+        String base = "@TransactionAttribute(TransactionAttributeType.NEVER) class Base { public void run() {} }";
+        Path till = source("Till", "package shop; @jakarta.ejb.Stateless public class Till extends Base {}");
+        Page.compile(folder, List.of(source("Project", HEADER + CALLERS + base), till));
+
+        assertFails("UsesTill", "servers differ");
+        assertPasses("UsesOther");
+    }
+
+    @Test
+    void checkedExceptionThatTheMethodDoesNotDeclare_isASystemException() throws IOException {
+        compile("""
+                class Failing { @AroundInvoke Object fail(InvocationContext call) throws Exception { throw new Exception(); } }
+                @Stateless @Interceptors(Failing.class) class Till { public void run() {} }
+                class Selling extends WithEjbs {
+                    @EJB Till till;
+                    @Test void run() { Assertions.assertThrows(EJBException.class, till::run); }
+                }
+                """);
+
+        assertPasses("Selling");
     }
 
     @Test

@@ -3,6 +3,7 @@
 package io.idempotent.calls.results;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -106,6 +107,12 @@ public class LazyListTest {
         }
 
         @Transactional
+        @Idempotent(name = "add-to-view", key = "#{name}")
+        public List<Item> addAndView(String name) {
+            return Collections.unmodifiableList(persistItem(name).items);
+        }
+
+        @Transactional
         @Idempotent(name = "remove-basket", key = "#{id}")
         public List<String> remove(long id) {
             EntityManager manager = factory.createEntityManager();
@@ -200,6 +207,13 @@ public class LazyListTest {
         assertThat(names(baskets.addAndList("milk"))).containsExactlyInAnyOrder("tea", "milk");
         assertThat(names(baskets.addAndList("tea"))).containsExactly("tea");
         assertThat(baskets.countItems()).isEqualTo(2);
+    }
+
+    @Test
+    void viewOfTheList_hasTheNewRow_asHaveItsReplayAndLaterReaders() {
+        assertThat(names(baskets.addAndView("tea"))).containsExactly("tea");
+        assertThat(names(baskets.addAndView("tea"))).containsExactly("tea");
+        assertThat(baskets.countItems()).isOne();
     }
 
     @Test

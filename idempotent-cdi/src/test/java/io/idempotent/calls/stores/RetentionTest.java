@@ -57,7 +57,7 @@ class RetentionTest {
             on.application().bean(BookingService.class).bookWaiting(order, BigDecimal.ONE);
 
             assertThat(kept(on, "book")).isEqualTo(Duration.ofHours(2));
-            assertThat(kept(on, "wait")).isEqualTo(Duration.ofDays(7));
+            assertThat(kept(on, "wait")).isEqualTo(Duration.ofDays(35));
         }
     }
 

@@ -23,10 +23,13 @@ import io.idempotent.AnonymousAccess;
 import io.idempotent.Idempotent;
 import io.idempotent.InvalidOperationException;
 import io.idempotent.KeyType;
+import io.idempotent.jaxrs.OpenApiFilter;
 import io.idempotent.jaxrs.TokenResource;
 import io.idempotent.jaxrs.fixtures.Database;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.jaxrs.fixtures.TestLogin;
+import org.eclipse.microprofile.openapi.OASFactory;
+import org.eclipse.microprofile.openapi.models.Paths;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -292,6 +295,15 @@ class KeyOfRequestTest {
     @Test
     void stereotype_leavesReadingAlone() throws Exception {
         assertThat(server.get("bank/stereotype").body()).isEqualTo("open");
+    }
+
+    @Test
+    void withoutATokenOperation_theOpenApiDocumentHasNoTokenPath() {
+        Paths paths = OASFactory.createPaths().addPathItem("/idempotent/token", OASFactory.createPathItem());
+
+        new OpenApiFilter().filterOpenAPI(OASFactory.createOpenAPI().paths(paths));
+
+        assertThat(paths.hasPathItem("/idempotent/token")).isFalse();
     }
 
     @Test

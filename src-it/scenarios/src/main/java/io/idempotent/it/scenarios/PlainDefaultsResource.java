@@ -91,7 +91,9 @@ public class PlainDefaultsResource {
     @POST
     @Path("status/{key}")
     @Transactional
-    @Idempotent(key = "#{key}", payload = {})
+    @Idempotent(
+            key = "#{key}",
+            payload = {})
     public Response respond(@PathParam("key") String key, @QueryParam("status") int status) {
         effects.add(key);
         return Response.status(status).entity(UUID.randomUUID().toString()).build();

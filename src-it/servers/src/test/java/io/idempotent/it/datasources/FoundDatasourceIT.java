@@ -8,8 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.idempotent.testing.archive.Libraries;
-import io.idempotent.testing.archive.TestArchives;
 import io.idempotent.it.datasources.declared.Defining;
 import io.idempotent.it.datasources.declared.FirstResource;
 import io.idempotent.it.datasources.declared.Injecting;
@@ -20,11 +18,13 @@ import io.idempotent.it.server.GlassFishServer;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.OpenLibertyServer;
 import io.idempotent.it.server.PayaraMicroServer;
+import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
-import io.idempotent.it.server.Pool;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.TestDatabase;
+import io.idempotent.testing.archive.Libraries;
+import io.idempotent.testing.archive.TestArchives;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
@@ -85,7 +85,8 @@ class FoundDatasourceIT {
 
     private static void play(ServerProcess server, List<Deployment> ears) throws Exception {
         try (server) {
-            String provided = server.provide(Pool.of(TestDatabase.POSTGRESQL, false, true).named("found"));
+            String provided =
+                    server.provide(Pool.of(TestDatabase.POSTGRESQL, false, true).named("found"));
             WebArchive withUnit =
                     war("unit").addAsResource(new StringAsset(UNIT.formatted(provided)), "META-INF/persistence.xml");
             Map<Deployment, String> choices = new LinkedHashMap<>();

@@ -56,7 +56,8 @@ record PlainDefaults(Http http) {
         String key = fresh();
         http.call("plain/booked/" + key);
 
-        assertThat(http.call("plain/released/" + key + "?fails=true").statusCode()).isEqualTo(500);
+        assertThat(http.call("plain/released/" + key + "?fails=true").statusCode())
+                .isEqualTo(500);
         assertThat(http.call("plain/booked/" + key).statusCode()).isEqualTo(204);
         assertThat(http.effects(key)).isEqualTo(1);
 
