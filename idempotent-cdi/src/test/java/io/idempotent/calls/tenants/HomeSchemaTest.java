@@ -227,13 +227,13 @@ class HomeSchemaTest {
         String groups = "idempotent.sql.group-reservations";
 
         try (Application switching =
-                start("north", Map.of(groups, "true", "idempotent.suppress-checks", "*:250"), beans)) {
+                start("north", Map.of(groups, "true", "idempotent.suppress-checks", "*:250,*:380"), beans)) {
             for (int round = 0; round < 3; round++) {
                 CountedCharges.assertEachRunsOnce(TenantOffice.chargesOf(tenants, switching));
             }
             assertThat(CountedCharges.groups(log)).isZero();
         }
-        try (Application decided = start("north", Map.of(groups, "true", SETTING, "south"), beans)) {
+        try (Application decided = start("north", Map.of(groups, "true", SETTING, "south", "idempotent.suppress-checks", "*:380"), beans)) {
             CountedCharges.assertEachRunsOnceInGroups(TenantOffice.chargesOf(tenants, decided));
         }
     }

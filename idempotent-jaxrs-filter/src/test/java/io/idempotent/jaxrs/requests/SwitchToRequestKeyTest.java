@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** A service that got the header as an argument takes it itself in the next release. Redis outlasts the restart. */
 @Tag("slow")
-class SwitchToRequestKeyTest {
+public class SwitchToRequestKeyTest {
     @AutoClose
     private static final RedisProcess REDIS = RedisProcess.started();
 
