@@ -12,7 +12,6 @@ import jakarta.transaction.Transactional.TxType;
 
 import io.idempotent.Durability;
 import io.idempotent.Idempotent;
-import io.idempotent.KeyType;
 import io.idempotent.Recovery;
 import io.idempotent.WhenInProgress;
 import org.junit.jupiter.api.Test;
@@ -42,9 +41,6 @@ class ClaimFaultsTest {
             return CompletableFuture.completedFuture(order);
         }
 
-        @Idempotent(type = KeyType.HEADER, durability = Durability.CLAIMED)
-        void request(String order) {}
-
         @Idempotent(key = "#{order}", durability = Durability.CLAIMED, whenInProgress = WhenInProgress.WAIT)
         void waits(String order) {}
 
@@ -61,12 +57,6 @@ class ClaimFaultsTest {
                 .filteredOn(problem -> problem.contains("durability = CLAIMED"))
                 .map(problem -> problem.replaceFirst("IDEMPOTENT-(\\d+) .*#(\\w+)\\(.*", "$1 $2"))
                 .containsExactlyInAnyOrder(
-                        "126 apart",
-                        "126 supports",
-                        "126 staged",
-                        "126 request",
-                        "127 waits",
-                        "127 rejects",
-                        "127 reconciles");
+                        "126 apart", "126 supports", "126 staged", "127 waits", "127 rejects", "127 reconciles");
     }
 }

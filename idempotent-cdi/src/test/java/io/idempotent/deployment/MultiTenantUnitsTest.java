@@ -17,10 +17,10 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.spi.DeploymentException;
 
 import io.idempotent.spi.TenantResolver;
 import io.idempotent.testing.Application;
-import io.idempotent.testing.LogBook;
 import org.eclipse.persistence.annotations.Multitenant;
 import org.hibernate.annotations.TenantId;
 import org.hibernate.context.spi.CurrentTenantIdentifierResolver;
@@ -70,24 +70,28 @@ class MultiTenantUnitsTest {
         }
     }
 
-    private static List<String> warnings(Map<String, String> settings, Class<?>... beans) {
+    private static List<String> errors(Map<String, String> settings, Class<?>... beans) {
         Map<String, String> all = new HashMap<>(Refusal.MEMORY);
         all.putAll(settings);
-        try (LogBook log = LogBook.open()) {
+        try {
             Application.start(all, beans).close();
-            return log.warnings().stream()
-                    .filter(line -> line.contains("IDEMPOTENT-262"))
+            return List.of();
+        } catch (DeploymentException rejected) {
+            assertThat(rejected).hasMessageContaining("IDEMPOTENT-262");
+            return rejected.getMessage()
+                    .lines()
+                    .filter(line -> line.contains("IDEMPOTENT-"))
                     .toList();
         }
     }
 
-    private static List<String> warnings(Path root) throws IOException {
+    private static List<String> errors(Path root) throws IOException {
         Thread thread = Thread.currentThread();
         ClassLoader tests = thread.getContextClassLoader();
         try (URLClassLoader application =
                 new URLClassLoader(new URL[] {root.toUri().toURL()}, tests)) {
             thread.setContextClassLoader(application);
-            return warnings(Map.of());
+            return errors(Map.of());
         } finally {
             thread.setContextClassLoader(tests);
         }
@@ -127,7 +131,7 @@ class MultiTenantUnitsTest {
     @ParameterizedTest
     @ValueSource(strings = {QUARKUS, "quarkus.hibernate-orm.\"shop\".multitenant"})
     void settingOfQuarkus(String name) {
-        assertThat(warnings(Map.of(name, "DISCRIMINATOR")))
+        assertThat(errors(Map.of(name, "DISCRIMINATOR")))
                 .singleElement()
                 .asString()
                 .contains(name, TenantResolver.class.getName());
@@ -135,7 +139,7 @@ class MultiTenantUnitsTest {
 
     @Test
     void resolverBeanOfHibernate() {
-        assertThat(warnings(Map.of(), HibernatesResolver.class))
+        assertThat(errors(Map.of(), HibernatesResolver.class))
                 .singleElement()
                 .asString()
                 .contains("CurrentTenantIdentifierResolver");
@@ -145,7 +149,7 @@ class MultiTenantUnitsTest {
     @ValueSource(strings = {"hibernate.tenant_identifier_resolver", "eclipselink.multitenant.strategy"})
     void propertyOfTheUnit(String name) throws IOException {
         byte[] unit = unit("<properties><property name='" + name + "' value='x'/></properties>");
-        assertThat(warnings(directory(Map.of(DESCRIPTOR, unit))))
+        assertThat(errors(directory(Map.of(DESCRIPTOR, unit))))
                 .singleElement()
                 .asString()
                 .contains(name + " in " + DESCRIPTOR);
@@ -153,7 +157,7 @@ class MultiTenantUnitsTest {
 
     @Test
     void unlistedEntityInADirectory() throws IOException {
-        assertThat(warnings(directory(Map.of(DESCRIPTOR, unit(""), "shop/Entry.class", classFile(OfHibernate.class)))))
+        assertThat(errors(directory(Map.of(DESCRIPTOR, unit(""), "shop/Entry.class", classFile(OfHibernate.class)))))
                 .singleElement()
                 .asString()
                 .contains("TenantId in shop/Entry.class");
@@ -161,7 +165,7 @@ class MultiTenantUnitsTest {
 
     @Test
     void unlistedEntityInAJar() throws IOException {
-        assertThat(warnings(jar(Map.of(DESCRIPTOR, unit(""), "shop/Entry.class", classFile(OfEclipseLink.class)))))
+        assertThat(errors(jar(Map.of(DESCRIPTOR, unit(""), "shop/Entry.class", classFile(OfEclipseLink.class)))))
                 .singleElement()
                 .asString()
                 .contains("Multitenant in shop/Entry.class");
@@ -170,28 +174,28 @@ class MultiTenantUnitsTest {
     @Test
     void listedEntityOfAnotherArchive() throws IOException {
         byte[] unit = unit("<class>" + OfEclipseLink.class.getName() + "</class>");
-        assertThat(warnings(directory(Map.of(DESCRIPTOR, unit)))).hasSize(1);
+        assertThat(errors(directory(Map.of(DESCRIPTOR, unit)))).hasSize(1);
     }
 
     @Test
     void mappingFile() throws IOException {
         byte[] mapping = "<entity class='shop.Entry'><multitenant/></entity>".getBytes(StandardCharsets.UTF_8);
-        assertThat(warnings(directory(Map.of(DESCRIPTOR, unit(""), "META-INF/eclipselink-orm.xml", mapping))))
+        assertThat(errors(directory(Map.of(DESCRIPTOR, unit(""), "META-INF/eclipselink-orm.xml", mapping))))
                 .hasSize(1);
     }
 
     @Test
     void singleTenant_isNotReported() throws IOException {
         byte[] unit = unit("<!-- <property name='eclipselink.tenant-id' value='a'/> -->");
-        assertThat(warnings(directory(Map.of(DESCRIPTOR, unit, "shop/Entry.class", classFile(Tenants.class)))))
+        assertThat(errors(directory(Map.of(DESCRIPTOR, unit, "shop/Entry.class", classFile(Tenants.class)))))
                 .isEmpty();
-        assertThat(warnings(Map.of(QUARKUS, "NONE"))).isEmpty();
+        assertThat(errors(Map.of(QUARKUS, "NONE"))).isEmpty();
     }
 
     @Test
     void resolverOrSuppression_endsTheWarning() {
-        assertThat(warnings(Map.of(QUARKUS, "SCHEMA"), Tenants.class)).isEmpty();
-        assertThat(warnings(Map.of(QUARKUS, "SCHEMA", "idempotent.suppress-checks", "*:262")))
+        assertThat(errors(Map.of(QUARKUS, "SCHEMA"), Tenants.class)).isEmpty();
+        assertThat(errors(Map.of(QUARKUS, "SCHEMA", "idempotent.suppress-checks", "*:262")))
                 .isEmpty();
     }
 }

@@ -37,13 +37,6 @@ final class ReconciledPrograms {
     }
 
     @ApplicationScoped
-    static class Acknowledging {
-        @Transactional
-        @Idempotent(key = "#{order}", acknowledgeInDoubt = 200)
-        public void pay(String order) {}
-    }
-
-    @ApplicationScoped
     static class AcknowledgingAFailure {
         @Idempotent(name = "charge", key = "#{order}", recovery = Recovery.RECONCILE, acknowledgeInDoubt = 409)
         public void pay(String order) {}

@@ -5,7 +5,6 @@ package io.idempotent.deployment;
 import java.util.List;
 import java.util.Map;
 
-import io.idempotent.deployment.ReconciledPrograms.Acknowledging;
 import io.idempotent.deployment.ReconciledPrograms.AcknowledgingAFailure;
 import io.idempotent.deployment.ReconciledPrograms.AlwaysJoining;
 import io.idempotent.deployment.ReconciledPrograms.Charging;
@@ -77,13 +76,7 @@ class ReconciledProgramsTest {
     }
 
     @Test
-    void acknowledgingWhatIsNeverInDoubt_isWarnedOf_andAFailureIsRejected() {
-        assertThat(Refusal.warnings(DATABASE, Acknowledging.class))
-                .contains(problem(
-                        123,
-                        Acknowledging.class,
-                        "'acknowledgeInDoubt' is for recovery = RECONCILE; without it no call is ever in doubt;"
-                                + " remove it, or set that recovery"));
+    void acknowledgingAFailure_isRejected() {
         assertThat(Refusal.of(DATABASE, AcknowledgingAFailure.class, First.class))
                 .containsExactly(problem(
                         124,

@@ -13,6 +13,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Named;
 import jakarta.transaction.Transactional;
 
+import io.agroal.api.AgroalDataSource;
 import io.idempotent.Idempotency;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyInvalidException;
@@ -22,9 +23,12 @@ import io.idempotent.WhenSucceeded;
 import io.idempotent.spi.Reconciler;
 import io.idempotent.spi.Verdict;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
+import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -154,6 +158,18 @@ class SafeDefaultsTest {
             assertThat(application.number("SELECT COUNT(*) FROM idempotency_reservation"))
                     .isEqualTo(1);
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void xaPoolThatCanLoseACommit_isRejected() {
+        String url = TestDatabase.MARIADB.newUrl().replaceFirst("jdbc:\\w+", "jdbc:mariadb");
+        AgroalDataSource pool = JtaServer.xaPool(url, 2, "org.mariadb.jdbc.MariaDbDataSource");
+
+        assertThat(Refusal.of(() -> Application.start(TestDatabase.MARIADB, pool, Map.of(), Desk.class)))
+                .singleElement()
+                .asString()
+                .contains("IDEMPOTENT-760", "without XA", "MysqlXADataSource");
     }
 
     @Test

@@ -40,9 +40,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @Tag("deferred")
 class SettingsFaultsTest {
     private static final String NOTATIONS = ", with a unit (ms, s, m, h, d) or in ISO-8601";
-    private static final String NO_STORE =
-            "IDEMPOTENT-204 idempotent.store: there is no store; set idempotent.datasource, idempotent.redis.address,"
-                    + " or both";
+    private static final String NO_STORE = "IDEMPOTENT-204 idempotent.datasource: there is no store";
 
     @ApplicationScoped
     static class Idle {
@@ -133,15 +131,16 @@ class SettingsFaultsTest {
     }
 
     @Test
-    void noStoreAtAll() {
-        assertThat(Refusal.of(Map.of(), Counting.class)).containsExactly(NO_STORE);
-        assertThat(Refusal.of(Map.of("idempotent.datasource", " "), Counting.class))
-                .containsExactly(NO_STORE);
+    void blankDatasource_isNone() {
+        assertThat(Refusal.of(Map.of("idempotent.datasource", " "), Counting.class, SafeDefaultsTest.Archive.class))
+                .singleElement()
+                .asString()
+                .startsWith(NO_STORE);
     }
 
     @Test
     void nothingAnnotatedOrConfigured_deploysHealthy_andFirstUseNamesTheSettings() {
-        try (Application application = Application.start(Map.of(), Idle.class)) {
+        try (Application application = Application.start(Map.of(), Idle.class, SafeDefaultsTest.Archive.class)) {
             assertThat(application.bean(Monitoring.class).stores()).isEmpty();
             assertThat(application.bean(IdempotencyContext.class).isActive()).isFalse();
             assertThatThrownBy(() ->

@@ -233,7 +233,8 @@ class HomeSchemaTest {
             }
             assertThat(CountedCharges.groups(log)).isZero();
         }
-        try (Application decided = start("north", Map.of(groups, "true", SETTING, "south", "idempotent.suppress-checks", "*:380"), beans)) {
+        try (Application decided = start(
+                "north", Map.of(groups, "true", SETTING, "south", "idempotent.suppress-checks", "*:380"), beans)) {
             CountedCharges.assertEachRunsOnceInGroups(TenantOffice.chargesOf(tenants, decided));
         }
     }

@@ -97,7 +97,11 @@ class XaBranchTest {
         ROUTE.set(xaPool);
         AgroalDataSource router = ForwardingPool.of((method, arguments) -> method.invoke(ROUTE.get(), arguments));
         application = Application.start(
-                DATABASE, router, Map.of("idempotent.datasource", "default"), Timer.class, Ledger.class);
+                DATABASE,
+                router,
+                Map.of("idempotent.datasource", "default", "idempotent.suppress-checks", "*:760"),
+                Timer.class,
+                Ledger.class);
         application.execute(Ledger.table(DATABASE));
         application.execute("CREATE TABLE contended(id INT PRIMARY KEY, changes INT)");
         application.execute("INSERT INTO contended VALUES (1, 0), (2, 0)");

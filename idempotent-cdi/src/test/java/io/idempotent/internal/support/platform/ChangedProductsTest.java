@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A product that lacks a name causes one warning. The server tests check that the real products cause none. */
 @Tag("slow")
@@ -227,7 +228,7 @@ class ChangedProductsTest {
     }
 
     @Test
-    void nativeImage_isWarnedOfAtStartup() {
+    void nativeImage_isRejected() {
         Map<String, String> settings = Map.of("idempotent.store", "memory");
         String property = "org.graalvm.nativeimage.imagecode";
         System.setProperty(property, "runtime");
@@ -237,11 +238,7 @@ class ChangedProductsTest {
                     .as("the warnings without a use of the library")
                     .isEmpty();
 
-            Application.start(settings).close();
-
-            assertThat(log.warnings())
-                    .filteredOn(line -> line.startsWith("IDEMPOTENT-452 "))
-                    .hasSize(1);
+            assertThatThrownBy(() -> Application.start(settings)).hasMessageContaining("IDEMPOTENT-452 ");
         } finally {
             System.clearProperty(property);
         }

@@ -69,7 +69,7 @@ class AccidentalKeysTest {
             assertThat(KEYS.problems("ship", key))
                     .singleElement()
                     .asString()
-                    .endsWith("out of #{order.express}, #{order.text}")
+                    .endsWith("the arguments have #{order.express}, #{order.text}")
                     .doesNotContainIgnoringCase("persistence", "hibernate");
         }
     }

@@ -136,7 +136,7 @@ class CompositeKeysTest {
                     .singleElement()
                     .asString()
                     .contains("no canonical form")
-                    .doesNotContain("write");
+                    .doesNotContain("write \"#{");
         }
         assertThat(KEYS.parts("code", "#{id}", Standard.PAID)).isEqualTo(Keys.of(Standard.PAID));
     }
@@ -148,11 +148,11 @@ class CompositeKeysTest {
                     .singleElement()
                     .asString()
                     .contains("#{id.account}, #{id.sequence}")
-                    .doesNotContain("write");
+                    .doesNotContain("write \"#{");
         }
         assertThat(KEYS.problems("event", "{account}/{sequence}"))
                 .singleElement()
                 .asString()
-                .contains("out of #{id.account}, #{id.sequence}");
+                .contains("the arguments have #{id.account}, #{id.sequence}");
     }
 }

@@ -141,7 +141,7 @@ class PartOptionsTest {
         assertThat(KEYS.problems("scan", "#{optional(text(scan.truk))}"))
                 .singleElement()
                 .asString()
-                .endsWith("out of #{optional(text(scan.parcel))}, #{optional(text(scan.truck))}");
+                .endsWith("the arguments have #{optional(text(scan.parcel))}, #{optional(text(scan.truck))}");
     }
 
     @Test
