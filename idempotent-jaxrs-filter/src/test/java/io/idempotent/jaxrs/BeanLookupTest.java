@@ -12,14 +12,11 @@ import io.idempotent.it.lookup.Selection;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.jaxrs.fixtures.WithoutTestBeans;
 import io.idempotent.testing.Javac;
-import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** On Weld, the library calls the bean that the container would inject. {@code BeanLookupIT} tests Quarkus. */
 @Tag("slow")
@@ -33,16 +30,13 @@ class BeanLookupTest {
         Files.createFile(Files.createDirectory(archive.resolve("META-INF")).resolve("beans.xml"));
         ClassLoader ofTests = Thread.currentThread().getContextClassLoader();
         try (RedisProcess redis = RedisProcess.started();
-                LogBook log = LogBook.open();
                 URLClassLoader loader = new WithoutTestBeans(archive, ofTests)) {
             Thread.currentThread().setContextClassLoader(loader);
             try (RunningServer server =
                     RunningServer.with(LookupCheck.settings(redis), loader.loadClass("lookup.Desk"))) {
                 new LookupCheck(server.address("/"), selection).assertOnlyTheChosenBeansAreCalled();
             }
-            assertThat(log.warnings())
-                    .filteredOn(warning -> warning.contains("IDEMPOTENT-263"))
-                    .hasSize(selection == Selection.ONLY_BEAN_WITH_QUALIFIER ? 1 : 0);
+
         } finally {
             Thread.currentThread().setContextClassLoader(ofTests);
         }

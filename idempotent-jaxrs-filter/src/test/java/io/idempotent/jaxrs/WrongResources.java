@@ -124,7 +124,7 @@ public final class WrongResources {
         public void later(@Suspended AsyncResponse answer) {}
     }
 
-    @Idempotent(type = KeyType.HEADER)
+    @Idempotent(type = KeyType.TOKEN, recovery = Recovery.RETRY)
     static class Unserved {
         public String pay(String order) {
             return order;
@@ -144,7 +144,7 @@ public final class WrongResources {
             return order;
         }
 
-        @Idempotent(type = KeyType.HEADER, recovery = Recovery.RETRY)
+        @Idempotent(type = KeyType.TOKEN, recovery = Recovery.RETRY)
         public String serves(String nothing) {
             return nothing;
         }

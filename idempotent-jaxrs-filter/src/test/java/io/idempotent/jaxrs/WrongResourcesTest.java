@@ -145,7 +145,6 @@ class WrongResourcesTest {
                         problem(
                                 133,
                                 "Many#serves(String)",
-                                "the key comes from the HTTP request, but this is not a JAX-RS resource method;"
-                                        + " annotate the one that serves the request"));
+                                "a one-time token needs a JAX-RS resource method; annotate the one that serves the request, or set type = HEADER"));
     }
 }

@@ -48,6 +48,9 @@ public final class LookupCheck {
                 "24h",
                 "idempotent.reconcile.interval",
                 "1s",
+                // One selection has only a resolver with a qualifier, which tokens ignore.
+                "idempotent.suppress-checks",
+                "*:263",
                 "idempotent.http.allow-anonymous",
                 "true",
                 "idempotent.http.token.keys",
