@@ -58,7 +58,7 @@ class LifecycleTest {
             Settings settings = SettingsReader.read(ConfigProvider.getConfig());
 
             assertThat(settings.reconcile().interval()).hasSeconds(1);
-            assertThat(settings.sqlRetention()).hasHours(12);
+            assertThat(settings.sqlRetention()).contains(Duration.ofHours(12));
         }
     }
 

@@ -368,8 +368,8 @@ public class XmlReplayTest {
 
             assertThat(firsts).allSatisfy(first -> {
                 assertThat(first.response()).matches("(?s)20. \\[application/xml.*<\\?xml.*");
-                // The interceptor that holds the request needs an equal entity, which these two bodies do not give.
-                boolean isRestorable = !first.path().matches("kinds/XML_(GENERATED_ID|ELEMENT)");
+                // The interceptor that holds the request needs an equal entity, which this body does not give.
+                boolean isRestorable = !first.path().equals("kinds/XML_GENERATED_ID");
                 assertThat(retry(node, first.path(), first.key()))
                         .contains(isRestorable ? first.response() : "answer-gone");
                 assertThat(retry(node, first.path(), UUID.randomUUID().toString()))
