@@ -18,7 +18,11 @@ import io.idempotent.WhenInProgress;
 /** An idempotent bean that returns entities to a resource without the annotation. */
 @ApplicationScoped
 @Transactional
-@Idempotent(key = "#{title}", whenInProgress = WhenInProgress.WAIT, waitLimit = TaskResource.WAIT_LIMIT)
+@Idempotent(
+        key = "#{title}",
+        payload = {},
+        whenInProgress = WhenInProgress.WAIT,
+        waitLimit = TaskResource.WAIT_LIMIT)
 public class TaskService {
     @Inject
     TaskRepository tasks;
