@@ -138,7 +138,10 @@ class LiteTest {
                         problem(
                                 110,
                                 "Keys#pay(String)",
-                                "no key at all: write \"#{order}\" in 'key', or mark a parameter with @IdempotencyKey"),
+                                "no key at all: the method needs the id of the thing that must happen once, such as an"
+                                        + " order or an event. Name it in 'key', as in key = \"#{order.id}\", or mark its parameter with @IdempotencyKey. Add a"
+                                        + " parameter if none has that id; equal amounts or other content do not make two calls duplicates. If a REST request"
+                                        + " calls the method, set type = KeyType.HEADER instead, which takes the client's key"),
                         problem(
                                 103,
                                 "Keys#settle(String)",
@@ -181,17 +184,20 @@ class LiteTest {
     }
 
     @Test
-    void objectsMadeWithNew_areNotBuilt_unlikeAConstantKey() {
+    void objectsMadeWithNew_andConstantKeys_areNotBuilt() {
         assertThat(problems(catchThrowable(() -> LiteBuild.into(
                         folder,
                         MEMORY,
                         WrongPrograms.Constant.class,
                         WrongPrograms.Making.class,
                         Program.WholeDesk.class))))
-                .singleElement()
-                .asString()
-                .startsWith("IDEMPOTENT-150 ")
-                .contains("WholeDesk");
+                .satisfiesExactlyInAnyOrder(
+                        problem -> assertThat(problem)
+                                .startsWith("IDEMPOTENT-150 ")
+                                .contains("WholeDesk"),
+                        problem -> assertThat(problem)
+                                .startsWith("IDEMPOTENT-160 ")
+                                .contains("Constant#pay"));
     }
 
     /** But for those that no duplicate gets, whatever they are. */

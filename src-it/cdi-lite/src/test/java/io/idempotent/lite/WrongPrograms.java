@@ -46,7 +46,10 @@ final class WrongPrograms {
         @Idempotent(key = "the payment")
         public void pay(String order) {}
 
-        @Idempotent(key = "welcome bonus", includePrincipal = true)
+        @Idempotent(
+                key = "welcome bonus",
+                includePrincipal = true,
+                payload = {})
         public void greet(String order) {}
     }
 
