@@ -3,6 +3,7 @@
 package io.idempotent.internal.support.platform;
 
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,6 +17,10 @@ import jakarta.interceptor.InvocationContext;
  * <p>Products: Weld 5.1, ArC 3.33. Test: {@code RetriedLockTest}.
  */
 public final class InvocationBindings {
+    private static final Optional<Method> STANDARD = Stream.of(InvocationContext.class.getMethods())
+            .filter(method -> method.getName().equals("getInterceptorBindings") && method.getParameterCount() == 0)
+            .findFirst();
+
     private InvocationBindings() {}
 
     /** Returns no bindings if the container reports none. */
@@ -32,9 +37,8 @@ public final class InvocationBindings {
 
     private static Optional<Object> askStandardMethod(InvocationContext invocation) {
         try {
-            return Optional.ofNullable(
-                    InvocationContext.class.getMethod("getInterceptorBindings").invoke(invocation));
-        } catch (ReflectiveOperationException beforeInterceptors22) {
+            return STANDARD.isPresent() ? Optional.ofNullable(STANDARD.get().invoke(invocation)) : Optional.empty();
+        } catch (ReflectiveOperationException notImplemented) {
             return Optional.empty();
         }
     }

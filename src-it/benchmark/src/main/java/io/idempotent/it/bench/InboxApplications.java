@@ -69,6 +69,7 @@ final class InboxApplications implements AutoCloseable {
                 switch (kind) {
                     case OTHER_SETTINGS -> OTHER_SETTINGS;
                     case GROUPED -> Map.of("idempotent.sql.group-reservations", "true");
+                    case XA -> Map.of("idempotent.suppress-checks", "*:760");
                     default -> Map.of();
                 },
                 kind == Kind.ORDERS ? Workload.ORDER : Workload.ONE_INSERT);

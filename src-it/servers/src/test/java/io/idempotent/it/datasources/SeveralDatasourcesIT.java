@@ -99,13 +99,14 @@ class SeveralDatasourcesIT {
             commits.breakAfter("INSERT INTO entry", BrokenCommits.Loss.COMMIT);
             succeeded(http, "archive/plain", "b");
             assertThat(entries(archive, "b")).isZero();
-            assertThat(server.log()).containsOnlyOnce("IDEMPOTENT-760").contains("IDEMPOTENT-760 datasource 'archive'");
         }
     }
 
     private ServerProcess quarkusWith(String node, String archiveUrl) {
         environment.put("QUARKUS_DATASOURCE_ARCHIVE_JDBC_URL", archiveUrl.replace("jdbc:mysql:", "jdbc:mariadb:"));
         environment.put("QUARKUS_DATASOURCE_BOOKS_JDBC_URL", books.url().replace("jdbc:mysql:", "jdbc:mariadb:"));
+        // The archive has an XA pool, which can lose a commit.
+        environment.put("IDEMPOTENT_SUPPRESS_CHECKS", "*:760");
         environment.put("QUARKUS_DATASOURCE_LOANS_JDBC_URL", loans.url());
         return new QuarkusServer("Quarkus datasources " + node, Jdk.from(17), "datasources");
     }

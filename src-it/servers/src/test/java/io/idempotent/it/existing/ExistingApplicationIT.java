@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.existing;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -77,7 +78,7 @@ class ExistingApplicationIT {
     }
 
     @Test
-    void wildFly() {
+    void wildFly() throws IOException {
         String webXml = Applications.webXmlOfTheGuide();
         Deployment wantsJackson = withRedisson("jackson", webXml.replace("false", "true"));
         Deployment undecided = withRedisson(
@@ -86,12 +87,8 @@ class ExistingApplicationIT {
         try (WildFlyServer server = new WildFlyServer("WildFly existing", "wildfly", Jdk.from(17))) {
             startAndCompare(server, wantsJackson);
 
-            server.deploy(undecided);
-
-            assertThat(List.of(wantsJackson, undecided))
-                    .allMatch(
-                            war -> new Http(server.address(war)).get("members").contains("passwordHash"));
-            assertThat(server.log()).containsOnlyOnce("IDEMPOTENT-790");
+            assertThat(new Http(server.address(wantsJackson)).get("members")).contains("passwordHash");
+            server.assertRejects(undecided.war(), "IDEMPOTENT-790");
         }
     }
 

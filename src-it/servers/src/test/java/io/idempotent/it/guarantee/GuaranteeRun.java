@@ -121,23 +121,18 @@ final class GuaranteeRun {
         };
     }
 
-    /** Adds the only WAR in which the library cannot replace Jersey's mapper for failed commits, and must warn of that. */
+    /** Adds the only WAR in which the library cannot replace Jersey's mapper for failed commits, and so fails the deployment. */
     void addWithoutServiceLoading() throws IOException {
         Pool pool = Pool.of(TestDatabase.POSTGRESQL, false, true).named("no-services");
         if (POOL.test(pool.name())) {
             Deployment war = new GuaranteeWar(server, pool)
                     .with(Jars.jarOf(WithoutServices.class), ".*/WithoutServices.*")
                     .write(pool.name(), "api/ready");
-            checks.put(war, http -> breachesOfLog("IDEMPOTENT-601", 1));
+            checks.put(
+                    war.refused(),
+                    http -> server.log().contains("IDEMPOTENT-601") ? List.of() : List.of("The log lacks error 601"));
             cases++;
         }
-    }
-
-    private List<String> breachesOfLog(String message, long expected) {
-        long found = server.log().lines().filter(line -> line.contains(message)).count();
-        return found == expected
-                ? List.of()
-                : List.of(message + " was logged " + found + " times instead of " + expected);
     }
 
     void addCombinations(Pool pool, boolean usesRedis, RedisProcess redis) throws IOException {
@@ -175,10 +170,7 @@ final class GuaranteeRun {
         List<CommitBreaks.Case> chosen =
                 CommitBreaks.cases().stream().filter(it -> ONLY.test(it.name())).toList();
         cases += chosen.size();
-        List<String> breaches = breaks.breaches(http, chosen, losesCommits(breaks));
-        breaches.addAll(breachesOfLog(
-                "IDEMPOTENT-760", proxies.stream().filter(this::losesCommits).count()));
-        return breaches;
+        return breaks.breaches(http, chosen, losesCommits(breaks));
     }
 
     private boolean losesCommits(CommitBreaks breaks) {

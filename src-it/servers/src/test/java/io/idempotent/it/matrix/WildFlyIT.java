@@ -183,14 +183,13 @@ class WildFlyIT extends RedeploySuite {
     @Test
     @Order(9)
     @DisplayName("tenants without a resolver")
-    void tenantsWithoutResolver() {
+    void tenantsWithoutResolver() throws IOException {
         Deployment tenants = new ShopWar("no-resolver", "")
                 .with(SharedEntry.class)
                 .resource("META-INF/persistence.xml", MULTI_TENANT_UNIT.replaceAll(".*tenant.*", ""))
                 .write();
-        server().deploy(tenants);
+        server().assertRejects(tenants.war(), "IDEMPOTENT-262");
         assertThat(server().log()).containsPattern("IDEMPOTENT-262 .*TenantId in .*SharedEntry");
-        server().undeploy(tenants);
     }
 
     /** Two deployments are two nodes: each has a library of its own, and they share the database and Redis. */

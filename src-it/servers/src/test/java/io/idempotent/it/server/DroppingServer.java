@@ -26,9 +26,12 @@ public abstract class DroppingServer extends ServerProcess {
     /** The directory. */
     abstract Path drop();
 
+    /** Edits the server's copy of an archive before it is deployed. */
+    void adapt(Path copy) throws IOException {}
+
     final void dropAll(List<Deployment> deployments) throws IOException {
         for (Deployment one : deployments) {
-            Files.copy(one.war(), file(one));
+            adapt(Files.copy(one.war(), file(one)));
         }
     }
 
@@ -53,6 +56,7 @@ public abstract class DroppingServer extends ServerProcess {
         try {
             // The server may look at any moment, and must not see half of a file.
             Path whole = Files.copy(deployment.war(), directory().resolve(deployment.name() + ".whole"));
+            adapt(whole);
             Files.move(whole, file(deployment));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

@@ -3,6 +3,8 @@
 package io.idempotent.it.server;
 
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,6 +37,18 @@ public final class WildFlyServer extends DroppingServer {
     public WildFlyServer withJakartaSecurity() {
         hasJakartaSecurity = true;
         return this;
+    }
+
+    /** WildFly takes READ COMMITTED in a {@code web.xml} for READ UNCOMMITTED. Without the element, it has the right level. */
+    @Override
+    void adapt(Path copy) throws IOException {
+        try (FileSystem archive = FileSystems.newFileSystem(copy)) {
+            Path descriptor = archive.getPath("WEB-INF/web.xml");
+            if (Files.exists(descriptor)) {
+                String text = Files.readString(descriptor);
+                Files.writeString(descriptor, text.replaceAll("<isolation-level>.*</isolation-level>", ""));
+            }
+        }
     }
 
     @Override

@@ -98,7 +98,8 @@ final class DatabaseCheck {
             warn(
                     Message.READ_UNCOMMITTED,
                     "idempotent.datasource",
-                    "has the isolation level READ UNCOMMITTED, at which a duplicate can get the result of a call that then rolls back; set READ COMMITTED in the datasource");
+                    "has the isolation level READ UNCOMMITTED, at which a duplicate can get the result of a call that then rolls back;"
+                            + " set READ COMMITTED in the datasource. On WildFly, remove <isolation-level> from a web.xml, because it is read one level too low");
         }
         return unsafe;
     }
