@@ -5,7 +5,9 @@ package io.idempotent.internal.cdi.runtime;
 import java.util.List;
 import java.util.Optional;
 
+import io.idempotent.internal.support.platform.DeclaredDatasources;
 import io.idempotent.internal.support.platform.DeclaredDatasources.Declaration;
+import io.idempotent.internal.support.platform.PersistenceUnits;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 
@@ -31,7 +33,10 @@ record DatasourceChoice(List<Declaration> declarations) {
                         + (listed.isEmpty() ? "no datasource" : String.join(", and ", listed))
                         + ". In your MicroProfile Config properties, set idempotent.datasource to the JNDI name or the"
                         + " bean name of the datasource that your idempotent methods write to. If they write to no"
-                        + " database, set idempotent.redis.address");
+                        + " database, set idempotent.redis.address"
+                        + (declarations.contains(new DeclaredDatasources.OfOtherUnit())
+                                ? ". " + PersistenceUnits.USE_JTA
+                                : ""));
     }
 
     private String describe(String name) {

@@ -34,6 +34,8 @@ import io.idempotent.internal.support.settings.DatasourceName;
 import io.idempotent.internal.support.settings.Durations;
 import io.idempotent.internal.support.settings.FailedChecksException;
 import io.idempotent.internal.support.settings.Findings;
+import io.idempotent.internal.support.settings.Message;
+import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.ServerLookup;
 import io.idempotent.internal.support.settings.Settings;
 import io.idempotent.internal.support.timer.Period;
@@ -85,6 +87,13 @@ final class StartupReport {
         }
         if (stores.datasources().all().isEmpty() && !stores.isEmpty()) {
             log();
+        }
+        if (stores.databases().isPresent() && PersistenceUnits.areAllResourceLocal(application.modules())) {
+            // This is no error, because the idempotent methods may write through JDBC, or declare their recovery.
+            findings.warn(new Problem(
+                    Message.DATABASE_WITHOUT_PERSISTENCE_UNIT,
+                    "persistence.xml",
+                    "no persistence unit uses JTA. " + PersistenceUnits.USE_JTA));
         }
         List<String> ofUnits = stores.databases().isPresent()
                 ? PersistenceUnits.datasources(application.modules(), ConfigProvider.getConfig())
