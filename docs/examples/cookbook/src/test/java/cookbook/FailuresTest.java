@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.transaction.RollbackException;
 import jakarta.transaction.Transactional;
-import jakarta.transaction.Transactional.TxType;
 import jakarta.transaction.UserTransaction;
 
 import io.idempotent.IdempotencyContext;
@@ -103,12 +103,6 @@ class FailuresTest {
             stock.take(order);
         }
 
-        @Transactional(TxType.MANDATORY)
-        @Idempotent(name = "always-joins", key = "#{order}")
-        public void alwaysJoins(String order) throws OutOfStockException {
-            stock.take(order);
-        }
-
         @Transactional(dontRollbackOn = OutOfStockException.class)
         @Idempotent(name = "commits-anyway", key = "#{order}")
         public void commitAnyway(String order) throws OutOfStockException {
@@ -182,16 +176,10 @@ class FailuresTest {
     }
 
     @Test
-    void deployment_warnsOfACheckedException_onlyIfTheMethodAlwaysJoins() {
-        assertTrue(LOG.has(170, "alwaysJoins"));
-        assertFalse(LOG.has(170, "mayJoin"));
-    }
-
-    @Test
-    void checkedException_thatTheCallerCommits_isLogged() throws Exception {
+    void checkedException_thatFailsTheCallersCommit_isLogged() throws Exception {
         caller.begin();
         assertThrows(OutOfStockException.class, () -> variants.mayJoin("SO-1"));
-        caller.commit();
+        assertThrows(RollbackException.class, caller::commit);
 
         assertTrue(LOG.has(171, "may-join"));
     }

@@ -29,6 +29,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 /** What docs/reference/transactions.md says of Fault Tolerance, with SmallRye's implementation. The cookbook's priority is 180. */
 @IdempotentTest
 class FaultToleranceTest {
+    /** Without this setting, the deployment fails at a priority inside the transaction. */
+    private static final String ACCEPTED_RISKS = "idempotent.suppress-checks=*:363,*:378,*:379";
+
     @Inject
     RetriedOrders orders;
 
@@ -196,7 +199,7 @@ class FaultToleranceTest {
     }
 
     @Nested
-    @IdempotentTest(settings = "mp.fault.tolerance.interceptor.priority=4010")
+    @IdempotentTest(settings = {"mp.fault.tolerance.interceptor.priority=4010", ACCEPTED_RISKS})
     class AtTheDefaultPriority {
         @Test
         void retryOnTheCaller_commitsOneTry(RetryingCaller retrying) throws Exception {
@@ -232,7 +235,7 @@ class FaultToleranceTest {
     }
 
     @Nested
-    @IdempotentTest(settings = "mp.fault.tolerance.interceptor.priority=205")
+    @IdempotentTest(settings = {"mp.fault.tolerance.interceptor.priority=205", ACCEPTED_RISKS})
     class JustInsideTheTransaction {
         @Test
         void noTryCommits_afterOneHasFailed() throws Exception {

@@ -110,12 +110,13 @@ class MigrationIT {
     }
 
     @Test
-    void keyInTheService_returnsTheFirstResult_withoutMarkingIt() {
+    void keyInTheService_returnsTheFirstResult_andMarksIt() {
         String id = post("orders").body();
         HttpResponse<String> retry = post("orders");
 
         assertThat(retry.body().equals(id)).isEqualTo(hasKey);
-        assertThat(retry.headers().firstValue("Idempotent-Replayed")).isEmpty();
+        assertThat(retry.headers().firstValue("Idempotent-Replayed").isPresent())
+                .isEqualTo(hasKey);
         awaitEntries(hasKey ? "placed" : "placed, placed");
     }
 
@@ -124,9 +125,9 @@ class MigrationIT {
         assertThat(List.of(statusAs("ann", "orders"), statusAs("bob", "orders")))
                 .containsOnly(200);
         awaitEntries("placed, placed");
-        assertThat(server.send(request("orders")).statusCode())
-                .as("an anonymous caller")
-                .isEqualTo(hasKey ? 401 : 200);
+        // The settings allow anonymous callers, whose keys are not those of users.
+        assertThat(server.send(request("orders")).statusCode()).isEqualTo(200);
+        awaitEntries("placed, placed, placed");
 
         order = UUID.randomUUID().toString();
         assertThat(statusAs("ann", "orders")).isEqualTo(hasKey ? 422 : 200);

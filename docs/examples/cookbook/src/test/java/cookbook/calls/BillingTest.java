@@ -65,9 +65,8 @@ class BillingTest {
         assertEquals(2, countInvoices());
     }
 
-    /** The manual warns of this mistake. */
     @Test
-    void runAgainInATransactionThatRollsBack_leadsToASecondInvoice(IdempotencyRecords records) throws Exception {
+    void runAgainInATransactionThatRollsBack_keepsTheOnlyInvoice(IdempotencyRecords records) throws Exception {
         IdempotencyRecord billed = records.find("bill", Optional.empty(), Optional.empty(), "S-1", MAY, 1)
                 .orElseThrow();
         Deliveries.crashBeforeCommit(() -> {
@@ -77,7 +76,7 @@ class BillingTest {
         monthly.run("S-1", MAY);
 
         assertEquals(0, ledger.rows("cancellation S-1 " + MAY));
-        assertEquals(2, countInvoices());
+        assertEquals(1, countInvoices());
     }
 
     private int countInvoices() throws SQLException {

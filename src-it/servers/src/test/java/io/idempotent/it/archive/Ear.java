@@ -131,8 +131,8 @@ public final class Ear {
     }
 
     /** Deploys that layout, and retries a request and a call of the EJB. */
-    public static void assertDefaultLayoutDeduplicates(DroppingServer server, String datasource, Class<?>... ofWar) {
-        Deployment skinny = inDefaultLayout("skinny", datasource, WebModule.SKINNY, ofWar);
+    public static void assertDefaultLayoutDeduplicates(DroppingServer server, String datasource) {
+        Deployment skinny = inDefaultLayout("skinny", datasource, WebModule.SKINNY);
         server.deploy(skinny);
         Http http = new Http(server.address(skinny));
         String key = ServerSuite.fresh();

@@ -25,7 +25,7 @@ final class DefaultRules {
 
     List<String> breaches(boolean hasEjbs) throws InterruptedException {
         call("alone/cdi", "checked", false);
-        call("joined/cdi", "checked", true);
+        callThatFailsTheCommit("cdi");
         requests("defaults");
         if (hasEjbs) {
             call("alone/ejb", "checked", false);
@@ -35,7 +35,7 @@ final class DefaultRules {
             call("alone/ejb", "described", true);
             call("alone/ejb", "listed", false);
             call("alone/ejb", "stored", true);
-            call("joined/ejb", "checked", true);
+            callThatFailsTheCommit("ejb");
             requests("defaults-ejb");
             request("defaults-ejb/request/annotated", 500, true);
         }
@@ -51,6 +51,16 @@ final class DefaultRules {
         boolean isRejected = commits && !ending.equals("stored");
         softly.assertThat(Http.text(http.call(path))).as("retry of " + path).isEqualTo(isRejected ? "FAILED" : ending);
         softly.assertThat(rows(event)).as("retry of " + path).isEqualTo(commits ? 1 : 0);
+    }
+
+    /** The caller catches the exception, so only its commit can report that nothing is done. */
+    private void callThatFailsTheCommit(String desk) {
+        String event = UUID.randomUUID().toString();
+        String path = "defaults/joined/" + desk + "/checked/" + event;
+        for (String which : List.of(path, "retry of " + path)) {
+            softly.assertThat(http.call(path).statusCode()).as(which).isIn(500, 503);
+            softly.assertThat(rows(event)).as(which).isZero();
+        }
     }
 
     private void requests(String resource) {

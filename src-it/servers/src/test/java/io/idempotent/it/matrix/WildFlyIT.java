@@ -257,7 +257,13 @@ class WildFlyIT extends RedeploySuite {
     @Order(9)
     @DisplayName("EAR in the default layout")
     void defaultEarLayout() throws Exception {
-        Ear.assertDefaultLayoutDeduplicates(server(), DEFAULT_DATABASE, Refunds.class.getNestMembers());
+        Ear.assertDefaultLayoutDeduplicates(server(), DEFAULT_DATABASE);
+        Deployment late =
+                Ear.inDefaultLayout("late", DEFAULT_DATABASE, Ear.WebModule.SKINNY, Refunds.class.getNestMembers());
+        server().deploy(late);
+        assertThat(Http.text(new Http(server().address(late)).keyed("orders", fresh(), "tea")))
+                .contains("IDEMPOTENT-158");
+        server().undeploy(late);
         assertThat(server().log().lines().filter(line -> line.matches(".*IDEMPOTENT-15\\d .*\\.module\\..*")))
                 .isNotEmpty()
                 .allMatch(line -> line.contains("IDEMPOTENT-158 " + Refunds.class.getName()));
@@ -285,7 +291,6 @@ class WildFlyIT extends RedeploySuite {
         int before = server().log().length();
         server().assertRejects(wrong.war(), "IDEMPOTENT-395");
 
-        assertThat(server().log().substring(before))
-                .containsPattern("IDEMPOTENT-395 .* set idempotent.datasource=" + Shop.DATASOURCE);
+        assertThat(server().log().substring(before)).containsPattern("IDEMPOTENT-395 .* data is in " + Shop.DATASOURCE);
     }
 }
