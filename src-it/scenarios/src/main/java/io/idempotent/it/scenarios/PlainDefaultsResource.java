@@ -7,6 +7,7 @@ import java.util.UUID;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.POST;
@@ -14,11 +15,13 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
 
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
+import io.idempotent.spi.TenantResolver;
 
 /** Has the programs that a new user writes first, without any option. */
 @Path("plain")
@@ -35,6 +38,9 @@ public class PlainDefaultsResource {
 
     @Inject
     IdempotencyRecords records;
+
+    @Inject
+    Instance<TenantResolver> tenants;
 
     /** Has the transactions, as the services of most applications do. */
     @ApplicationScoped
@@ -109,12 +115,13 @@ public class PlainDefaultsResource {
     @Path("released/{key}")
     @Transactional
     public void release(@PathParam("key") String key, @QueryParam("fails") boolean fails) {
-        String id = records.find(RELEASED, Optional.empty(), Optional.empty(), key)
+        Optional<String> tenant = tenants.isResolvable() ? tenants.get().tenant() : Optional.empty();
+        String id = records.find(RELEASED, tenant, Optional.empty(), key)
                 .orElseThrow()
                 .id();
         records.runAgain(id, "tester", "the booking is cancelled");
         if (fails) {
-            throw new IllegalStateException("the caller fails, as the scenario wants it");
+            throw new WebApplicationException(Response.Status.PAYMENT_REQUIRED);
         }
     }
 }

@@ -57,7 +57,7 @@ record PlainDefaults(Http http) {
         http.call("plain/booked/" + key);
 
         assertThat(http.call("plain/released/" + key + "?fails=true").statusCode())
-                .isEqualTo(500);
+                .isEqualTo(402);
         assertThat(http.call("plain/booked/" + key).statusCode()).isEqualTo(204);
         assertThat(http.effects(key)).isEqualTo(1);
 

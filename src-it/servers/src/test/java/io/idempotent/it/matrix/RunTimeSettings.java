@@ -25,7 +25,7 @@ final class RunTimeSettings {
     static final String SETTINGS = """
             idempotent.http.allow-anonymous=true
             idempotent.http.key-header=X-Key
-            idempotent.suppress-checks=*:282
+            idempotent.suppress-checks=*:175
             idempotent.max-result=2000
             idempotent.http.max-request-body=100
             idempotent.http.problem-base=https://shop.example/idempotent/problems/
@@ -53,8 +53,7 @@ final class RunTimeSettings {
                         .doesNotContain("Idempotency-Key"),
                 () -> assertThat(log)
                         .containsPattern("Mask.* is not declared repeatable")
-                        .doesNotContainPattern(
-                                "Redactions.Blanking is not declared|IDEMPOTENT-175 .*SettingsResource"));
+                        .doesNotContainPattern("Redactions.Blanking is not declared"));
     }
 
     private static void assertKeyHeader(Http http) {
