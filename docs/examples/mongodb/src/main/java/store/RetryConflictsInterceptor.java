@@ -11,12 +11,16 @@ import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 
+import io.idempotent.jaxrs.RepeatableProvider;
+
 /**
  * Implements {@link RetryConflicts}. It runs inside {@code @Idempotent} (160) and outside {@code @Transactional} (200),
- * so each try has its own transaction, and the key stays locked between the tries.
+ * so each try has its own transaction, and the key stays locked between the tries. It changes no result, so a replay
+ * after a crash need not pass it.
  */
 @Interceptor
 @RetryConflicts
+@RepeatableProvider
 @Priority(Interceptor.Priority.PLATFORM_BEFORE + 180)
 public class RetryConflictsInterceptor {
     private static final Duration LIMIT = Duration.ofSeconds(30);

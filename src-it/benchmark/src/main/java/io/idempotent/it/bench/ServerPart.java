@@ -111,9 +111,11 @@ final class ServerPart implements Part {
                 pack(
                         Libraries.ownAndRedisson(),
                         LOCAL_DATASOURCE,
-                        "idempotent.redis.address=" + redis.address(),
-                        "idempotent.redis.key-prefix=idempotent:",
-                        "idempotent.redis.retention=24h"));
+                        String.join(
+                                "\n",
+                                "idempotent.redis.address=" + redis.address(),
+                                "idempotent.redis.key-prefix=idempotent:",
+                                "idempotent.redis.retention=24h")));
         return deploy(directory, pool, wars);
     }
 
