@@ -82,8 +82,9 @@ public class MappedNoteResource {
                 payload = "#{edit}",
                 includePrincipal = true,
                 whenInProgress = WhenInProgress.WAIT)
-        public void saveOnce(String key, NoteResource.Edit edit, Note note) {
+        public long saveOnce(String key, NoteResource.Edit edit, Note note) {
             save(note);
+            return edit.id();
         }
     }
 }
