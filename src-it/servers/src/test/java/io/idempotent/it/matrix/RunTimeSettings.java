@@ -25,7 +25,6 @@ final class RunTimeSettings {
     static final String SETTINGS = """
             idempotent.http.allow-anonymous=true
             idempotent.http.key-header=X-Key
-            idempotent.suppress-checks=*:175
             idempotent.max-result=2000
             idempotent.http.max-request-body=100
             idempotent.http.problem-base=https://shop.example/idempotent/problems/

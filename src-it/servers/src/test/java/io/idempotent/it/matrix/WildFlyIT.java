@@ -260,10 +260,7 @@ class WildFlyIT extends RedeploySuite {
         Ear.assertDefaultLayoutDeduplicates(server(), DEFAULT_DATABASE);
         Deployment late =
                 Ear.inDefaultLayout("late", DEFAULT_DATABASE, Ear.WebModule.SKINNY, Refunds.class.getNestMembers());
-        server().deploy(late);
-        assertThat(Http.text(new Http(server().address(late)).keyed("orders", fresh(), "tea")))
-                .contains("IDEMPOTENT-158");
-        server().undeploy(late);
+        server().assertRejects(late.war(), "IDEMPOTENT-158");
         assertThat(server().log().lines().filter(line -> line.matches(".*IDEMPOTENT-15\\d .*\\.module\\..*")))
                 .isNotEmpty()
                 .allMatch(line -> line.contains("IDEMPOTENT-158 " + Refunds.class.getName()));
