@@ -26,7 +26,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** A busy machine must not make Redis count as down, so the timeout is long. */
 @IdempotentTest(
         include = RedisClientProducer.class,
-        settings = {"idempotent.redis.timeout=30s", "idempotent.redis.key-prefix=shop:", "idempotent.redis.retention=1d"
+        settings = {
+            "idempotent.redis.timeout=30s",
+            "idempotent.redis.key-prefix=idempotent:",
+            "idempotent.redis.retention=1d"
         })
 class RedisClientProducerTest {
     private static RedisServer redis;
