@@ -20,7 +20,6 @@ import java.util.regex.Pattern;
 
 import io.idempotent.it.Covering;
 import io.idempotent.it.archive.Applications;
-import io.idempotent.it.archive.module.WithoutServices;
 import io.idempotent.it.guarantee.Histories.Mappers;
 import io.idempotent.it.scenarios.callers.Rollback;
 import io.idempotent.it.scenarios.callers.Route;
@@ -28,9 +27,7 @@ import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.ServerProcess;
-import io.idempotent.testing.Jars;
 import io.idempotent.testing.RedisProcess;
-import io.idempotent.testing.TestDatabase;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -119,20 +116,6 @@ final class GuaranteeRun {
             breaches.addAll(second.breaches(http));
             return breaches;
         };
-    }
-
-    /** Adds the only WAR in which the library cannot replace Jersey's mapper for failed commits, and so fails the deployment. */
-    void addWithoutServiceLoading() throws IOException {
-        Pool pool = Pool.of(TestDatabase.POSTGRESQL, false, true).named("no-services");
-        if (POOL.test(pool.name())) {
-            Deployment war = new GuaranteeWar(server, pool)
-                    .with(Jars.jarOf(WithoutServices.class), ".*/WithoutServices.*")
-                    .write(pool.name(), "api/ready");
-            checks.put(
-                    war.refused(),
-                    http -> server.log().contains("IDEMPOTENT-601") ? List.of() : List.of("The log lacks error 601"));
-            cases++;
-        }
     }
 
     void addCombinations(Pool pool, boolean usesRedis, RedisProcess redis) throws IOException {

@@ -2,13 +2,16 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.guarantee;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
+import io.idempotent.it.archive.module.WithoutServices;
 import io.idempotent.it.guarantee.Histories.Mappers;
 import io.idempotent.it.scenarios.callers.Route;
+import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.GlassFishServer;
 import io.idempotent.it.server.HelidonServer;
 import io.idempotent.it.server.OpenLibertyServer;
@@ -17,6 +20,7 @@ import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
+import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Jars;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
@@ -48,7 +52,7 @@ class ServerGuaranteeIT {
     void payara6() throws Exception {
         ServerProcess server = new PayaraMicroServer("Payara Micro 6 guarantee", "payara-micro", Jdk.from(17));
         GuaranteeRun run = onPayara(server);
-        run.addWithoutServiceLoading();
+
         everyRoute(run);
         assertThat(server.log().contains("IDEMPOTENT-460"))
                 .as("the warning of an open connection")
@@ -56,6 +60,21 @@ class ServerGuaranteeIT {
         assertThat(server.log().contains("IDEMPOTENT-560"))
                 .as("the warning of an exception that is not stored")
                 .isTrue();
+    }
+
+    /** The library cannot replace Jersey's mapper for failed commits. Payara Micro then drops all WARs, so this one is alone. */
+    @Test
+    void payara6WithoutServiceLoading_failsTheDeployment() throws Exception {
+        try (ServerProcess server = new PayaraMicroServer("Payara Micro 6 no services", "payara-micro", Jdk.from(17))) {
+            Deployment war = new GuaranteeWar(server, Pool.of(POSTGRESQL, false, true))
+                    .with(Jars.jarOf(WithoutServices.class), ".*/WithoutServices.*")
+                    .write("no-services", "api/ready");
+
+            server.start(Map.of(), List.of(war.refused()));
+
+            Eventually.holds(Duration.ofMinutes(4), () -> server.log().contains("Exception while loading the app"));
+            assertThat(server.log()).contains("IDEMPOTENT-601");
+        }
     }
 
     @Test
