@@ -36,6 +36,8 @@ public final class Bench {
         parts.put("search", new SearchPart());
         parts.put("cors", new CorsPart());
         parts.put("features", new FeaturesPart());
+        parts.put("costs", new CostsPart(/* includesHttp= */ true));
+        parts.put("java-costs", new CostsPart(/* includesHttp= */ false));
         parts.put("memory", new MemoryPart());
         parts.put("server", new ServerPart());
         parts.put("startup", new StartupPart());

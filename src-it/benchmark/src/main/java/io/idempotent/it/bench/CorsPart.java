@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 
 import io.idempotent.it.PayaraMicro;
+import io.idempotent.it.bench.war.MediaResource;
 import io.idempotent.it.bench.war.OrderApplication;
 import io.idempotent.it.bench.war.PurchaseResource;
 import io.idempotent.testing.Jars;
@@ -104,7 +105,7 @@ final class CorsPart implements Part {
             WebArchive archive = TestArchives.war(
                             Libraries.own(), "idempotent.datasource=" + DATASOURCE, variant.settings)
                     .addPackage(OrderApplication.class.getPackage())
-                    .deleteClass(PurchaseResource.class)
+                    .deleteClasses(PurchaseResource.class, MediaResource.class)
                     .addClass(CorsFilter.class)
                     .setWebXML(new StringAsset(WEB_XML.formatted(DATASOURCE, url)));
             Path war = TestArchives.write(archive, directory.resolve(variant.contextRoot() + ".war"));

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Posts one JSON body to one URL. The callers share the processors with the server, so this uses the JDK's blocking
+ * Posts one body to one URL. The callers share the processors with the server, so this uses the JDK's blocking
  * client, which does its I/O on the caller's thread.
  */
 final class Endpoint {
@@ -33,8 +33,14 @@ final class Endpoint {
 
     private final URI address;
     private final byte[] body;
+    private final String mediaType;
 
     Endpoint(URI address, byte[] body) {
+        this(address, body, "application/json");
+    }
+
+    Endpoint(URI address, byte[] body, String mediaType) {
+        this.mediaType = mediaType;
         this.address = address;
         this.body = body.clone();
     }
@@ -47,7 +53,7 @@ final class Endpoint {
     Response post(Map<String, String> headers) throws IOException {
         HttpURLConnection connection = (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
         connection.setReadTimeout((int) Load.REQUEST_TIMEOUT.toMillis());
-        connection.setRequestProperty("Content-Type", "application/json");
+        connection.setRequestProperty("Content-Type", mediaType);
         connection.setRequestProperty("Accept", "application/json");
         headers.forEach(connection::setRequestProperty);
         connection.setDoOutput(true);

@@ -30,7 +30,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 final class ServerPart implements Part {
     private static final Duration WARM_UP = Duration.ofSeconds(200);
     private static final Duration DISTANT_WARM_UP = Duration.ofSeconds(90);
-    private static final String LOCAL_DATASOURCE = "java:comp/DefaultDataSource";
+    static final String LOCAL_DATASOURCE = "java:comp/DefaultDataSource";
     private static final String DISTANT_DATASOURCE = "jdbc/distant";
 
     /** The shared cache is off, as it must be on several nodes, so that each read reaches the database. */
@@ -137,7 +137,7 @@ final class ServerPart implements Part {
         return server;
     }
 
-    private static WebArchive pack(Libraries libraries, String datasource, String setting) {
+    static WebArchive pack(Libraries libraries, String datasource, String setting) {
         return TestArchives.war(
                         libraries,
                         "idempotent.datasource=" + datasource,

@@ -81,7 +81,7 @@ record Way(String name, int messages, int runs, Load.Work work) {
         return new Load.Done(done.calls() * messages, done.nanos());
     }
 
-    private static List<String> newKeys(int count) {
+    static List<String> newKeys(int count) {
         return Stream.generate(Way::newKey).limit(count).toList();
     }
 

@@ -45,10 +45,15 @@ public class ReservingInbox {
         byte[] run() throws SQLException;
     }
 
-    /** Books or replays. It is static, so that its calls pass the interceptors of the inbox's client proxy. */
+    /** Books or replays an order. A record's string has all of its values, and is cheaper to hash than JSON. */
     static byte[] runOnce(ReservingInbox inbox, String key, Order order, Booking booking) throws SQLException {
-        if (!inbox.reserve(key, order)) {
-            return inbox.replay(key, order);
+        return runOnce(inbox, key, order.toString().getBytes(StandardCharsets.UTF_8), booking);
+    }
+
+    /** Books or replays. It is static, so that its calls pass the interceptors of the inbox's client proxy. */
+    static byte[] runOnce(ReservingInbox inbox, String key, byte[] content, Booking booking) throws SQLException {
+        if (!inbox.reserve(key, content)) {
+            return inbox.replay(key, content);
         }
         try {
             return booking.run();
@@ -69,8 +74,8 @@ public class ReservingInbox {
 
     /** Returns whether the key is new. */
     @Transactional(value = TxType.REQUIRES_NEW, rollbackOn = Exception.class)
-    public boolean reserve(String key, Order order) throws SQLException {
-        return update("INSERT INTO complete_inbox (id, hash) VALUES (?, ?) ON CONFLICT DO NOTHING", key, hash(order));
+    public boolean reserve(String key, byte[] content) throws SQLException {
+        return update("INSERT INTO complete_inbox (id, hash) VALUES (?, ?) ON CONFLICT DO NOTHING", key, hash(content));
     }
 
     /** Returns the response's body. It is serialized only once, for the table and for the client. */
@@ -87,7 +92,7 @@ public class ReservingInbox {
     }
 
     /** Returns the stored body, or rejects the duplicate. */
-    public byte[] replay(String key, Order order) throws SQLException {
+    public byte[] replay(String key, byte[] content) throws SQLException {
         try (Connection connection = pool.connect();
                 PreparedStatement select = connection.prepareStatement(
                         "SELECT hash, result FROM complete_inbox WHERE id = ? AND result IS NOT NULL")) {
@@ -96,7 +101,7 @@ public class ReservingInbox {
                 if (!row.next()) {
                     throw new ClientErrorException(IN_PROGRESS);
                 }
-                if (!Arrays.equals(row.getBytes("hash"), hash(order))) {
+                if (!Arrays.equals(row.getBytes("hash"), hash(content))) {
                     throw new ClientErrorException(KEY_REUSED);
                 }
                 return row.getBytes("result");
@@ -115,10 +120,9 @@ public class ReservingInbox {
         }
     }
 
-    /** A record's string has all of its values, and is cheaper than JSON. */
-    private static byte[] hash(Order order) {
+    private static byte[] hash(byte[] content) {
         try {
-            return MessageDigest.getInstance("SHA-256").digest(order.toString().getBytes(StandardCharsets.UTF_8));
+            return MessageDigest.getInstance("SHA-256").digest(content);
         } catch (NoSuchAlgorithmException impossible) {
             throw new AssertionError(impossible);
         }
