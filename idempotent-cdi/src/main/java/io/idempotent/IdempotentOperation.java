@@ -59,6 +59,7 @@ public interface IdempotentOperation<T> {
      * @throws OperationInProgressException if a key is in progress elsewhere, regardless of
      *     {@link OperationBuilder#whenInProgress}; retry the batch
      * @throws KeyReusedException if a key was already used with another payload
+     * @throws IllegalArgumentException if there are more than 25,000 items
      * @throws IllegalStateException if the operation was defined with a result
      * @throws Exception what the callback threw, or another {@link IdempotencyException}. The reason is
      *     {@link Refusal#INVALID_OPERATION} if the operation has {@code replayOn}, {@link Recovery#RECONCILE} or
@@ -72,11 +73,11 @@ public interface IdempotentOperation<T> {
     }
 
     /**
-     * Runs a batch whose items can fail independently. The library first tries all items in one transaction, which is
-     * as fast as {@link #runBatch}. If that fails, the library rolls back and runs each item in its own transaction.
-     * <b>The callback can therefore run twice for an item</b>; at most one run commits, and only the last fires an
-     * {@link IdempotencyEvent}. A rollback does not restore Java objects, so create entities inside the callback. With
-     * {@code idempotent.store=custom} it can run more often, because a failover or a write conflict is retried.
+     * Runs a batch whose items can fail independently. The items commit in their order, and up to 1,000 of them share a
+     * transaction, which is as fast as {@link #runBatch}. If an item fails, the library rolls back, runs the items before
+     * it again, and then runs that item alone. After any other failure, each item of the transaction runs alone.
+     * <b>The callback can therefore run more than once for an item</b>; at most one run commits, and only the last fires
+     * an {@link IdempotencyEvent}. A rollback does not restore Java objects, so create entities inside the callback.
      *
      * <p>An item fails if its key is unusable or reused, if the key function or the callback throws an exception, or if
      * its transaction cannot commit, for example after {@link IdempotencyContext#markNotDone()}. Later items still run,

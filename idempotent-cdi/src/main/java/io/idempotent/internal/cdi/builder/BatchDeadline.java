@@ -25,6 +25,7 @@ final class BatchDeadline {
     private final long begin;
     private Duration limit = SHORTEST_TIMEOUT;
     private long slowest;
+    private boolean hasAborted;
 
     BatchDeadline(LongSupplier ticker, Supplier<Optional<Duration>> timeout) {
         this.ticker = ticker;
@@ -43,10 +44,15 @@ final class BatchDeadline {
         if (needed > limit.toNanos()) {
             limit = timeout.get().orElse(Duration.ofNanos(Long.MAX_VALUE));
             if (needed > limit.toNanos()) {
+                hasAborted = true;
                 throw new IllegalStateException("The transaction of the batch is about to time out");
             }
         }
         item.run();
         slowest = Math.max(slowest, ticker.getAsLong() - start);
+    }
+
+    boolean hasAborted() {
+        return hasAborted;
     }
 }

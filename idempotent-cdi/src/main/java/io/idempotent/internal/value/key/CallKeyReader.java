@@ -217,8 +217,8 @@ final class CallKeyReader {
         if (!missingParts.isEmpty()) {
             return CallKey.MISSING;
         }
-        List<CanonicalValue> compared = new ArrayList<>(payload.size());
-        Map<String, CanonicalValue> named = new HashMap<>();
+        List<Form> compared = new ArrayList<>(payload.size());
+        Map<String, Form> named = new HashMap<>();
         for (Part part : payload) {
             if (part instanceof Argument argument) {
                 PayloadForms.Forms forms = readPayload(argument, arguments[argument.index()]);
@@ -229,14 +229,14 @@ final class CallKeyReader {
             }
         }
         if (!variants.isEmpty()) {
-            CanonicalValue classes = CanonicalValue.ofPayload(variants);
+            Form classes = PayloadForms.of(variants, "", new ArrayList<>()).byName();
             compared.add(classes);
             named.put("", classes);
         }
         return new CallKey(
                 parts,
                 DigestEncoder.fingerprint(compared),
-                FingerprintByName.of(named),
+                DigestEncoder.fingerprintByName(named),
                 CallKey.printable(text.toString()),
                 risks);
     }

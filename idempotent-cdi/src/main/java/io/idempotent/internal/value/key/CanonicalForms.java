@@ -4,7 +4,6 @@ package io.idempotent.internal.value.key;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.math.MathContext;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -35,7 +34,6 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.support.types.DeclaredTypes;
@@ -57,12 +55,6 @@ final class CanonicalForms {
     private static final int MAX_DIGITS = 1000;
 
     private static final int MAX_BITS = (int) (MAX_DIGITS * 3.33);
-    private static final int DOUBLE_DIGITS = 17;
-
-    // A decimal with at most this many digits comes back unchanged from a normal double or float (IEEE 754).
-    private static final int EXACT_DOUBLE_DIGITS = 15;
-    private static final int EXACT_FLOAT_DIGITS = 6;
-
     /**
      * Maps each type whose {@code toString()} can be hashed as it is to the character that identifies its kind of
      * value, for example 'N' for a number.
@@ -186,6 +178,13 @@ final class CanonicalForms {
         };
     }
 
+    /** Returns whether the value is a string, a number or a similar value of the JDK, which needs no unwrapping. */
+    static boolean isCommon(Object value) {
+        return TAGS.containsKey(value.getClass())
+                || value.getClass() == BigDecimal.class
+                || (value instanceof Double number && Double.isFinite(number));
+    }
+
     static Optional<CanonicalValue> findForKey(Object value) {
         return find(value).or(() -> FileValues.ofKey(value)).or(() -> XmlValues.single(value));
     }
@@ -266,15 +265,13 @@ final class CanonicalForms {
         if (number instanceof BigInteger integer) {
             return Optional.of(text(integer));
         }
+        if (nonFinite(number).isPresent()) {
+            throw new UnusableValueException("is not a finite number");
+        }
         if (number instanceof Double value) {
-            int fewest = Math.abs(value) >= Double.MIN_NORMAL ? EXACT_DOUBLE_DIGITS : 1;
-            return Optional.of(text(shortest(value, fewest, candidate -> Double.parseDouble(candidate) == value)));
+            return Optional.of(text(FewestDigits.of(value)));
         }
-        if (number instanceof Float value) {
-            int fewest = Math.abs(value) >= Float.MIN_NORMAL ? EXACT_FLOAT_DIGITS : 1;
-            return Optional.of(text(shortest(value, fewest, candidate -> Float.parseFloat(candidate) == value)));
-        }
-        return Optional.empty();
+        return number instanceof Float value ? Optional.of(text(FewestDigits.of(value))) : Optional.empty();
     }
 
     private static String text(BigInteger value) {
@@ -294,28 +291,6 @@ final class CanonicalForms {
             throw tooManyDigits();
         }
         return bare.toPlainString();
-    }
-
-    /**
-     * Returns the decimal with the fewest digits that parses back to the same floating-point number.
-     * {@code Double.toString} is not used, because its output changed in JDK 19, and a number must give the same key on
-     * all nodes during a JDK upgrade.
-     *
-     * @param fewest the number of digits at which the search begins. A shorter decimal that parses back must be what
-     *     rounding to this many digits gives, apart from trailing zeros
-     */
-    private static BigDecimal shortest(double value, int fewest, Predicate<String> readsBack) {
-        if (Double.isNaN(value) || Double.isInfinite(value)) {
-            throw new UnusableValueException("is not a finite number");
-        }
-        BigDecimal exact = new BigDecimal(value);
-        for (int digits = fewest; digits < DOUBLE_DIGITS; digits++) {
-            BigDecimal rounded = exact.round(new MathContext(digits));
-            if (readsBack.test(rounded.toString())) {
-                return rounded;
-            }
-        }
-        return exact.round(new MathContext(DOUBLE_DIGITS));
     }
 
     private static UnusableValueException tooManyDigits() {

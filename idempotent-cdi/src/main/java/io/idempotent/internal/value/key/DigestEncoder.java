@@ -2,52 +2,69 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.key;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.idempotent.internal.support.types.NotThreadSafe;
+import io.idempotent.internal.value.key.Form.Layout;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Fingerprint;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the digest that identifies a call's record, and the fingerprint of the call's payload. The encodings are
  * published with test vectors in {@code docs/internals/digest.md}. They are a stored format: a different encoding needs
  * a new version, and would no longer find any existing record.
  *
- * <p>An instance collects the bytes to be hashed. It writes values as frames, each of which begins with its length, so
+ * <p>An instance takes the bytes to be hashed. It writes values as frames, each of which begins with its length, so
  * that no content can be mistaken for a delimiter. Numbers have four bytes, in big-endian order.
  */
 @NotThreadSafe
 public final class DigestEncoder {
     private static final byte[] DIGEST_V1 = "idempotent/digest/1".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] FINGERPRINT_V1 = "idempotent/fingerprint/1".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] BY_NAME_V1 = "idempotent/by-name/1".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] CHILD_V1 = "idempotent/child/1".getBytes(StandardCharsets.US_ASCII);
     private static final int CHILD_KEY_LENGTH = 16;
 
     /** An idle MessageDigest for reuse: creating one costs more than using it. */
     private static final AtomicReference<MessageDigest> SPARE = new AtomicReference<>();
 
-    /** The room that an encoder starts with, and that it adds behind a long value for the short ones that follow. */
-    private static final int ROOM = 160;
+    private static final int FIRST_CAPACITY = 160;
 
-    private byte[] content;
+    /** The size up to which the buffer of a hashing encoder grows. */
+    private static final int CHUNK = 4096;
+
+    /** Takes the bytes whenever the buffer is full. Without it, the buffer grows. */
+    private final @Nullable MessageDigest function;
+
+    private byte[] content = new byte[FIRST_CAPACITY];
     private int length;
 
-    /** Creates an empty encoder. */
-    DigestEncoder() {
-        this(ROOM);
+    private DigestEncoder(@Nullable MessageDigest function) {
+        this.function = function;
     }
 
-    /** Creates an empty encoder that takes the given number of bytes before it has to grow. */
-    DigestEncoder(int capacity) {
-        this.content = new byte[capacity];
+    /** Returns an encoder that streams into a hash, and ends with {@link #sha256}. */
+    static DigestEncoder hashing() {
+        MessageDigest spare = SPARE.getAndSet(null);
+        return new DigestEncoder(spare == null ? newFunction() : spare);
+    }
+
+    /** Returns an encoder that retains all bytes, and ends with {@link #toArray}. */
+    static DigestEncoder collecting() {
+        return new DigestEncoder(null);
     }
 
     /**
@@ -61,18 +78,8 @@ public final class DigestEncoder {
      */
     public static Digest digest(
             Optional<String> tenant, Optional<String> principal, String operation, List<CanonicalValue> parts) {
-        return new Digest(Bytes.of(encoded(tenant, principal, operation, parts).sha256()));
-    }
-
-    static DigestEncoder encoded(
-            Optional<String> tenant, Optional<String> principal, String operation, List<CanonicalValue> parts) {
-        return CanonicalValue.write(
-                parts,
-                new DigestEncoder()
-                        .raw(DIGEST_V1)
-                        .optional(tenant)
-                        .optional(principal)
-                        .text(operation));
+        return new Digest(
+                Bytes.of(hashing().key(tenant, principal, operation, parts).sha256()));
     }
 
     /**
@@ -81,14 +88,27 @@ public final class DigestEncoder {
      * @param parts the parts of the payload
      * @return the fingerprint, or {@link Fingerprint#NONE} if there are no parts
      */
-    static Fingerprint fingerprint(List<CanonicalValue> parts) {
-        return parts.isEmpty()
-                ? Fingerprint.NONE
-                : new Fingerprint(Bytes.of(Arrays.copyOf(encoded(parts).sha256(), Fingerprint.LENGTH)));
+    static Fingerprint fingerprint(List<? extends Form> parts) {
+        return parts.isEmpty() ? Fingerprint.NONE : hashing().payload(parts).toFingerprint();
     }
 
-    static DigestEncoder encoded(List<CanonicalValue> payload) {
-        return CanonicalValue.write(payload, new DigestEncoder().raw(FINGERPRINT_V1));
+    /**
+     * Computes a payload's second fingerprint, which survives small changes to the payload's classes. The parts are
+     * written like the components of an object, in the layout {@link Layout#BY_NAME}.
+     *
+     * @param parts the parts of the payload by their names
+     * @return the fingerprint, or {@link Fingerprint#NONE} if there are no parts
+     */
+    static Fingerprint fingerprintByName(Map<String, ? extends Form> parts) {
+        if (parts.isEmpty()) {
+            return Fingerprint.NONE;
+        }
+        List<Map.Entry<String, ? extends Form>> present = new ArrayList<>(parts.entrySet());
+        present.removeIf(part -> part.getValue().tag() == CanonicalValue.ABSENT.tag());
+        present.sort((one, other) -> Utf8.compare(one.getKey(), other.getKey()));
+        DigestEncoder out = hashing().raw(BY_NAME_V1).number(present.size());
+        present.forEach(part -> part.getValue().writeTo(Layout.BY_NAME, out.text(part.getKey())));
+        return out.toFingerprint();
     }
 
     /**
@@ -99,60 +119,77 @@ public final class DigestEncoder {
      * @return 32 hexadecimal digits
      */
     public static String childKey(Digest digest, String name) {
-        return HexFormat.of().formatHex(encoded(digest, name).sha256(), 0, CHILD_KEY_LENGTH);
-    }
-
-    static DigestEncoder encoded(Digest digest, String childName) {
-        return new DigestEncoder().raw(CHILD_V1).raw(digest.value().toArray()).text(childName);
+        return HexFormat.of().formatHex(hashing().child(digest, name).sha256(), 0, CHILD_KEY_LENGTH);
     }
 
     // The following methods append bytes to the encoding.
 
+    DigestEncoder key(
+            Optional<String> tenant, Optional<String> principal, String operation, List<CanonicalValue> parts) {
+        return raw(DIGEST_V1)
+                .optional(tenant)
+                .optional(principal)
+                .text(operation)
+                .parts(parts);
+    }
+
+    DigestEncoder payload(List<? extends Form> parts) {
+        return raw(FINGERPRINT_V1).parts(parts);
+    }
+
+    DigestEncoder child(Digest digest, String name) {
+        return raw(CHILD_V1).raw(digest.value().toArray()).text(name);
+    }
+
+    private DigestEncoder parts(List<? extends Form> parts) {
+        number(parts.size());
+        for (Form part : parts) {
+            part.writeTo(Layout.POSITIONAL, this);
+        }
+        return this;
+    }
+
     DigestEncoder octet(int value) {
-        ensureCapacity(1);
+        makeRoom(1);
         content[length++] = (byte) value;
         return this;
     }
 
     DigestEncoder number(int value) {
-        return octet(value >>> 24).octet(value >>> 16).octet(value >>> 8).octet(value);
+        makeRoom(Integer.BYTES);
+        for (int shift = 24; shift >= 0; shift -= 8) {
+            content[length++] = (byte) (value >>> shift);
+        }
+        return this;
     }
 
     DigestEncoder raw(byte[] bytes) {
-        return raw(bytes, 0, bytes.length);
+        return raw(ByteBuffer.wrap(bytes));
     }
 
-    DigestEncoder raw(byte[] bytes, int from, int to) {
-        ensureCapacity(to - from);
-        System.arraycopy(bytes, from, content, length, to - from);
-        length += to - from;
+    /** Appends all bytes of a buffer whose position is 0, and does not move that position. */
+    DigestEncoder raw(ByteBuffer bytes) {
+        for (int from = 0; from < bytes.limit(); from += CHUNK) {
+            int count = Math.min(CHUNK, bytes.limit() - from);
+            makeRoom(count);
+            bytes.get(from, content, length, count);
+            length += count;
+        }
         return this;
-    }
-
-    /** Begins a frame whose length is not known yet, and returns the position that {@link #endFrame} needs. */
-    int beginFrame() {
-        int start = length;
-        number(0);
-        return start;
-    }
-
-    /** Writes the length of everything that was appended since {@link #beginFrame} returned {@code start}. */
-    DigestEncoder endFrame(int start) {
-        int end = length;
-        length = start;
-        number(end - start - Integer.BYTES);
-        length = end;
-        return this;
-    }
-
-    DigestEncoder frame(byte[] bytes) {
-        return number(bytes.length).raw(bytes);
     }
 
     /** Appends a string in UTF-8, preceded by its length in bytes. */
     DigestEncoder text(String text) {
-        int start = beginFrame();
-        int index = writeAscii(text);
+        int bytes = Math.toIntExact(Utf8.length(text));
+        return number(bytes).utf8(text, bytes);
+    }
+
+    /** Appends a string that has the given number of bytes in UTF-8. */
+    DigestEncoder utf8(String text, int bytes) {
+        if (bytes == text.length()) {
+            return ascii(text);
+        }
+        int index = 0;
         while (index < text.length()) {
             int point = text.codePointAt(index);
             index += Character.charCount(point);
@@ -162,22 +199,18 @@ public final class DigestEncoder {
                 writeMultiByte(point);
             }
         }
-        return endFrame(start);
+        return this;
     }
 
-    /**
-     * Appends the leading ASCII characters of a string, as a fast path. Returns the index of the first non-ASCII
-     * character, or the string's length if there is none.
-     */
-    private int writeAscii(String text) {
-        ensureCapacity(text.length());
-        int index = 0;
-        while (index < text.length() && text.charAt(index) < 0x80) {
-            content[length + index] = (byte) text.charAt(index);
-            index++;
+    @SuppressWarnings("deprecation") // The method copies the low byte of each character, which is right for ASCII.
+    private DigestEncoder ascii(String text) {
+        for (int from = 0; from < text.length(); from += CHUNK) {
+            int count = Math.min(CHUNK, text.length() - from);
+            makeRoom(count);
+            text.getBytes(from, from + count, content, length);
+            length += count;
         }
-        length += index;
-        return index;
+        return this;
     }
 
     /**
@@ -208,25 +241,34 @@ public final class DigestEncoder {
         return text.isPresent() ? octet(1).text(text.get()) : octet(0);
     }
 
-    private void ensureCapacity(int more) {
-        int needed = Math.addExact(length, more);
-        if (needed > content.length) {
-            content = Arrays.copyOf(content, Math.max(Math.addExact(needed, ROOM), 2 * content.length));
+    private void makeRoom(int more) {
+        if (length + more <= content.length) {
+            return;
+        }
+        if (function != null && length + more > CHUNK) {
+            function.update(content, 0, length);
+            length = 0;
+        }
+        if (length + more > content.length) {
+            content = Arrays.copyOf(content, Math.max(length + more, 2 * content.length));
         }
     }
 
+    /** Returns the bytes of a {@linkplain #collecting collecting} encoder. */
     byte[] toArray() {
         return Arrays.copyOf(content, length);
     }
 
-    /** Returns the SHA-256 hash of the bytes that were appended so far. */
+    /** Returns the hash of a {@linkplain #hashing hashing} encoder, which must not be used again. */
     byte[] sha256() {
-        MessageDigest spare = SPARE.getAndSet(null);
-        MessageDigest function = spare == null ? newFunction() : spare;
-        function.update(content, 0, length);
+        Objects.requireNonNull(function).update(content, 0, length);
         byte[] hash = function.digest();
         SPARE.lazySet(function);
         return hash;
+    }
+
+    private Fingerprint toFingerprint() {
+        return new Fingerprint(Bytes.of(Arrays.copyOf(sha256(), Fingerprint.LENGTH)));
     }
 
     private static MessageDigest newFunction() {

@@ -3,10 +3,10 @@
 package io.idempotent.internal.value.key;
 
 import java.lang.reflect.Array;
+import java.nio.ByteBuffer;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -18,22 +18,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import javax.xml.datatype.XMLGregorianCalendar;
 
 import io.idempotent.internal.support.types.JdkClasses;
 import io.idempotent.internal.support.types.NotThreadSafe;
 import io.idempotent.internal.support.types.UnusableValueException;
+import io.idempotent.internal.value.key.Form.Layout;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts one call's payload into the {@link CanonicalValue}s from which its fingerprints are hashed. It also
+ * Converts one call's payload into the {@link Form}s from which its fingerprints are hashed. It also
  * hashes a key part that is declared with {@code content(...)}. Stored records
  * depend on this encoding, which {@code docs/internals/digest.md} specifies.
  */
 @NotThreadSafe
 final class PayloadForms {
-    private static final int MAX_DEPTH = 32;
+    /** Once a list or map has this many values, its further members are not retained. */
+    private static final int MAX_RETAINED_VALUES = 20_000;
 
     /**
      * The maximum number of objects that are visited in a payload with cycles. Every path through the graph is encoded,
@@ -56,9 +59,14 @@ final class PayloadForms {
     /** The objects that contain the value being encoded, with the outermost first. They are used to detect cycles. */
     private final List<Object> enclosing = new ArrayList<>();
 
+    private final SharedForms shared = new SharedForms();
+
     private boolean dependsOnRules;
-    private boolean isGraph;
+    private int backReferences;
     private int objects;
+
+    /** Whether the whole value has been read, so that only the members that were not retained are read again. */
+    private boolean isMeasured;
 
     private PayloadForms(Rules rules) {
         this.rules = rules;
@@ -78,54 +86,28 @@ final class PayloadForms {
     /**
      * The two encodings of one payload value. A call has two fingerprints, and matches a stored record if either of
      * them matches. The ordinary fingerprint is hashed from {@code first}. The one that ignores the order of fields
-     * ({@link FingerprintByName}) is hashed from {@code byName}.
+     * ({@link Layout#BY_NAME}) is hashed from {@code byName}.
      *
      * @param first the encoding of release 1.0, so that the fingerprints that release 1.0 has stored still match; the
      *     current encoding if that release rejected the value
      */
-    record Forms(CanonicalValue first, CanonicalValue byName) {}
-
-    /**
-     * The position of a value inside a payload.
-     *
-     * @param name the property path from the payload part to the value; a map key appears as its hash
-     * @param namesRecords whether a Java record's encoding includes its class name, in places whose declared type also
-     *     allows other classes. This is true only inside structures that earlier releases rejected, such as sets.
-     *     Anywhere else, adding the name would change fingerprints that are already stored
-     */
-    private record Position(String name, int depth, boolean namesRecords) {
-        Position inside(String inner) {
-            if (depth + 1 == MAX_DEPTH) {
-                throw new UnusableValueException("is cyclic, or nested more than " + MAX_DEPTH
-                        + " levels deep: name the properties that identify it");
-            }
-            return new Position(name + '.' + inner, depth + 1, namesRecords);
-        }
-
-        Position inside() {
-            return inside("");
-        }
-
-        Position namingRecords() {
-            return new Position(name, depth, true);
-        }
-    }
+    record Forms(Form first, Form byName) {}
 
     /**
      * Encodes a payload value twice: for the call's ordinary fingerprint, and for its second one, which ignores the
-     * order of fields ({@link FingerprintByName}). If the encoding omits a detail that could tell two payloads apart,
+     * order of fields ({@link Layout#BY_NAME}). If the encoding omits a detail that could tell two payloads apart,
      * such as a class name, a {@link CollisionRisk} is added to {@code risks}.
      */
     static Forms of(@Nullable Object value, String part, List<CollisionRisk> risks) {
-        Position root = new Position(part, 0, false);
+        PayloadPosition root = new PayloadPosition(part);
         PayloadForms current = new PayloadForms(Rules.CURRENT);
-        CanonicalValue form = current.encodeValue(value, root);
+        Form form = current.encodePart(value, root);
         risks.addAll(current.risks);
-        if (!current.dependsOnRules || current.isGraph) {
+        if (!current.dependsOnRules || current.backReferences > 0) {
             return new Forms(form, form);
         }
         try {
-            return new Forms(new PayloadForms(Rules.RELEASE_1_0).encodeValue(value, root), form);
+            return new Forms(new PayloadForms(Rules.RELEASE_1_0).encodePart(value, root), form);
         } catch (RuntimeException neverStored) {
             return new Forms(form, form);
         }
@@ -137,10 +119,12 @@ final class PayloadForms {
      */
     static CanonicalValue ofContent(Object value, Consumer<Class<?>> classes) {
         PayloadForms forms = new PayloadForms(Rules.CONTENT);
-        CanonicalValue form = forms.encodeValue(value, new Position("", 0, true));
+        Form form = forms.encodePart(value, new PayloadPosition("").namingRecords());
         forms.contentClasses.forEach(classes);
         return CanonicalValue.text("sha256:"
-                + HexFormat.of().formatHex(DigestEncoder.encoded(List.of(form)).sha256()));
+                + HexFormat.of()
+                        .formatHex(
+                                DigestEncoder.hashing().payload(List.of(form)).sha256()));
     }
 
     private @Nullable Object unwrap(@Nullable Object value) {
@@ -162,11 +146,36 @@ final class PayloadForms {
         return CanonicalForms.bare(value);
     }
 
-    private CanonicalValue encodeValue(@Nullable Object value, Position position) {
+    private Form encodePart(@Nullable Object value, PayloadPosition root) {
+        Form form = encodeValue(value, root);
+        isMeasured = true;
+        return form;
+    }
+
+    private Form encodeValue(@Nullable Object value, PayloadPosition position) {
+        shared.countValue();
+        if (value == null) {
+            return CanonicalValue.ABSENT;
+        }
+        if (rules != Rules.CONTENT && CanonicalForms.isCommon(value)) {
+            return CanonicalForms.find(value).orElseThrow();
+        }
+        Form form = shared.find(value, position);
+        if (form == null) {
+            int earlierReferences = backReferences;
+            form = encodeUnknown(value, position);
+            if (backReferences == earlierReferences) {
+                shared.remember(value, form, position);
+            }
+        }
+        return form;
+    }
+
+    private Form encodeUnknown(Object value, PayloadPosition position) {
         Object bare = unwrap(value);
         if (bare == null) {
             // In a partial update, a null field can mean "unchanged", and an empty Optional or a JSON null "delete".
-            return rules == Rules.CONTENT && value != null ? new CanonicalValue('0', "empty") : CanonicalValue.ABSENT;
+            return rules == Rules.CONTENT ? new CanonicalValue('0', "empty") : CanonicalValue.ABSENT;
         }
         if (rules == Rules.CONTENT) {
             contentClasses.add(bare.getClass());
@@ -178,7 +187,7 @@ final class PayloadForms {
         return encodeSingle(bare).orElseGet(() -> encodeStructure(bare, position));
     }
 
-    private CanonicalValue encodeContent(Object value, Position position) {
+    private Form encodeContent(Object value, PayloadPosition position) {
         Class<?> type = value.getClass();
         if (value instanceof Enum<?> constant) {
             return new CanonicalValue('E', constant.getDeclaringClass().getName() + '.' + constant.name());
@@ -199,11 +208,14 @@ final class PayloadForms {
         // Without the null fields, the nodes of a rolling upgrade agree on the key if the class has got a new field.
         fields.values().removeIf(Objects::isNull);
         if (ContentFields.hasElements(type)) {
-            CanonicalValue elements = encodeStructure(value, position);
+            Form elements = encodeStructure(value, position);
             if (fields.isEmpty() && PayloadClasses.addedToCollection(type).isEmpty()) {
                 return elements;
             }
-            fields.put("[]", elements.writeTo(new DigestEncoder()).toArray());
+            fields.put(
+                    "[]",
+                    elements.writeTo(Layout.POSITIONAL, DigestEncoder.collecting())
+                            .toArray());
         }
         fields.put(TYPE, hasSchema ? DataFormats.schemaName(value) : type.getName());
         return encodeObject(value, fields, position);
@@ -222,16 +234,24 @@ final class PayloadForms {
      * values that have got a form later. If such a value is in a transient field, the stored fingerprint is the one that
      * omits the field.
      */
-    private Optional<CanonicalValue> encodeSingle(Object value) {
-        return rules == Rules.RELEASE_1_0
+    private Optional<Form> encodeSingle(Object value) {
+        // Binary content is hashed before the call goes on, so it needs no copy.
+        if (value instanceof byte[] bytes) {
+            return Optional.of(new CanonicalValue('X', bytes));
+        }
+        if (value instanceof ByteBuffer bytes) {
+            return Optional.of(new CanonicalValue('X', bytes));
+        }
+        Optional<CanonicalValue> single = rules == Rules.RELEASE_1_0
                 ? CanonicalForms.find(value)
                 : CanonicalForms.nonFinite(value)
                         .or(() -> CanonicalForms.find(value))
                         .or(() -> FileValues.ofPayload(value))
                         .or(() -> XmlValues.single(value));
+        return single.map(Form.class::cast);
     }
 
-    private CanonicalValue encodeStructure(Object value, Position position) {
+    private Form encodeStructure(Object value, PayloadPosition position) {
         Class<?> type = value.getClass();
         if (value instanceof Record) {
             return record(value, position);
@@ -240,20 +260,20 @@ final class PayloadForms {
                 .map(CollisionRisk.OmittedField::new)
                 .ifPresent(risks::add);
         if (value instanceof List<?> list) {
-            return encodeSequence(list.toArray(), position.inside());
+            return encodeSequence(toArray(list), position.inside(""));
         }
         if (value instanceof Map<?, ?> map) {
             return encodeMap(map, position);
         }
         if (type.isArray()) {
-            return encodeSequence(value, position.inside());
+            return encodeSequence(value, position.inside(""));
         }
-        Position naming = position.namingRecords();
+        PayloadPosition naming = position.namingRecords();
         if (value instanceof Set<?> set) {
-            return encodeUnordered('s', set.stream().map(element -> encodeValue(element, naming.inside())));
+            return encodeUnordered(Structure.SET, set, element -> encodeValue(element, naming.inside("")));
         }
         if (value instanceof Collection<?> others) {
-            return encodeSequence(others.toArray(), naming.inside());
+            return encodeSequence(toArray(others), naming.inside(""));
         }
         boolean hasSchema = DataFormats.hasSchema(type);
         Set<String> transients = hasSchema ? Set.of() : PayloadClasses.transients(type);
@@ -265,7 +285,7 @@ final class PayloadForms {
         return encodeObject(value, fields, naming);
     }
 
-    private CanonicalValue record(Object value, Position position) {
+    private Form record(Object value, PayloadPosition position) {
         Class<?> type = value.getClass();
         Map<String, @Nullable Object> components = new LinkedHashMap<>();
         if (position.namesRecords() && ValueObjects.isVariant(type, Object.class)) {
@@ -280,42 +300,41 @@ final class PayloadForms {
      * Returns the canonical form of an object. A reference back to an enclosing object, as in a bidirectional relation,
      * is encoded as the number of levels up to that object.
      */
-    private CanonicalValue encodeObject(Object value, Map<String, @Nullable Object> components, Position position) {
-        if (isGraph && ++objects > MAX_OBJECTS_IN_GRAPH) {
+    private Form encodeObject(Object value, Map<String, @Nullable Object> components, PayloadPosition position) {
+        if (backReferences > 0 && !isMeasured && ++objects > MAX_OBJECTS_IN_GRAPH) {
             throw new UnusableValueException("has too many cyclic relations: name the properties that identify it");
         }
         for (int up = 1; rules != Rules.RELEASE_1_0 && up <= enclosing.size(); up++) {
             if (enclosing.get(enclosing.size() - up) == value) {
-                isGraph = true;
+                backReferences++;
                 return new CanonicalValue('^', Integer.toString(up));
             }
         }
         enclosing.add(value);
-        CanonicalValue form = encodeComponents(value.getClass(), components, position);
+        Form form = encodeComponents(value.getClass(), components, position);
         enclosing.remove(enclosing.size() - 1);
         return form;
     }
 
-    private CanonicalValue encodeComponents(
-            Class<?> type, Map<String, @Nullable Object> components, Position position) {
-        DigestEncoder encoder = new DigestEncoder().number(components.size());
+    private Form encodeComponents(Class<?> type, Map<String, @Nullable Object> components, PayloadPosition position) {
+        List<Form> forms = new ArrayList<>(components.size());
         // The variable "layout" is a hash of the names and kinds of the object's fields. Two classes with the same
-        // layout can produce the same fingerprint, which CollisionWarnings reports. Like FingerprintByName, the hash
+        // layout can produce the same fingerprint, which CollisionWarnings reports. Like the second fingerprint, it
         // omits null fields and ignores the order of the others.
         long layout = Objects.hashCode(components.get(TYPE));
         for (Map.Entry<String, @Nullable Object> component : components.entrySet()) {
             String name = component.getKey();
-            CanonicalValue form = encodeField(type, name, component.getValue(), position);
-            form.writeTo(encoder.text(name));
+            Form form = encodeField(type, name, component.getValue(), position);
+            forms.add(form);
             layout += form.equals(CanonicalValue.ABSENT) ? 0 : (long) name.hashCode() * form.tag();
         }
         if (!DataFormats.hasSchema(type)) {
             risks.add(new CollisionRisk.OmittedType(position.name(), layout, type.getName()));
         }
-        return new CanonicalValue('O', encoder.toArray());
+        return Structure.of(Structure.OBJECT, List.copyOf(components.keySet()), forms);
     }
 
-    private CanonicalValue encodeField(Class<?> owner, String name, @Nullable Object value, Position position) {
+    private Form encodeField(Class<?> owner, String name, @Nullable Object value, PayloadPosition position) {
         try {
             return encodeValue(value, position.inside(name));
         } catch (UnusableValueException.OfClass unusable) {
@@ -325,53 +344,60 @@ final class PayloadForms {
         }
     }
 
-    private CanonicalValue encodeSequence(Object array, Position position) {
-        int length = Array.getLength(array);
-        DigestEncoder encoder = new DigestEncoder().number(length);
-        for (int i = 0; i < length; i++) {
-            encodeValue(Array.get(array, i), position).writeTo(encoder);
-        }
-        return new CanonicalValue('S', encoder.toArray());
+    private static @Nullable Object[] toArray(Collection<?> elements) {
+        Structure.requireCount(elements.size());
+        return elements.toArray();
     }
 
-    private CanonicalValue encodeMap(Map<?, ?> map, Position position) {
+    private Form encodeSequence(Object array, PayloadPosition position) {
+        IntFunction<Form> element = array instanceof Object[] references
+                ? index -> encodeValue(references[index], position)
+                : index -> encodeValue(Array.get(array, index), position);
+        return encodeOrdered(Structure.SEQUENCE, Array.getLength(array), List.of(), element);
+    }
+
+    private Form encodeMap(Map<?, ?> map, PayloadPosition position) {
         if (rules == Rules.CONTENT || !map.keySet().stream().allMatch(CharSequence.class::isInstance)) {
             return encodeUnordered(
-                    'k', map.entrySet().stream().map(entry -> encodePair(entry, position.namingRecords())));
+                    Structure.PAIRS, map.entrySet(), entry -> encodePair(entry, position.namingRecords()));
         }
-        TreeMap<String, CanonicalValue> sorted = new TreeMap<>();
-        map.forEach((key, value) -> sorted.put(
-                key.toString(),
-                encodeValue(
-                        value, position.inside(Integer.toString(key.toString().hashCode())))));
-        DigestEncoder encoder = new DigestEncoder().number(sorted.size());
-        sorted.forEach((key, value) -> value.writeTo(encoder.text(key)));
-        return new CanonicalValue('K', encoder.toArray());
+        TreeMap<String, @Nullable Object> sorted = new TreeMap<>();
+        map.forEach((key, value) -> sorted.put(key.toString(), value));
+        List<String> keys = List.copyOf(sorted.keySet());
+        @Nullable Object[] values = sorted.values().toArray();
+        return encodeOrdered(Structure.MAP, keys.size(), keys, index -> {
+            String hashOfKey = Integer.toString(keys.get(index).hashCode());
+            return encodeValue(values[index], position.inside(hashOfKey));
+        });
+    }
+
+    /** A member that refers to an enclosing object is always retained, because it cannot be read again by itself. */
+    private Form encodeOrdered(char tag, int size, List<String> names, IntFunction<Form> encodeMember) {
+        Structure structure = new Structure(tag, size, names, encodeMember);
+        long retainsUntil = shared.valuesRead() + MAX_RETAINED_VALUES;
+        for (int index = 0; index < size; index++) {
+            int earlierReferences = backReferences;
+            Form member = encodeMember.apply(index);
+            if (shared.valuesRead() <= retainsUntil || backReferences > earlierReferences) {
+                structure.add(member);
+            } else {
+                structure.measure(member);
+            }
+        }
+        return structure;
     }
 
     /** Encodes a map entry as a list of two elements, the key and the value. */
-    private CanonicalValue encodePair(Map.Entry<?, ?> entry, Position position) {
-        DigestEncoder encoder = new DigestEncoder().number(2);
-        encodeValue(entry.getKey(), position.inside("key")).writeTo(encoder);
-        encodeValue(entry.getValue(), position.inside("value")).writeTo(encoder);
-        return new CanonicalValue('S', encoder.toArray());
+    private Form encodePair(Map.Entry<?, ?> entry, PayloadPosition position) {
+        Form key = encodeValue(entry.getKey(), position.inside("key"));
+        Form value = encodeValue(entry.getValue(), position.inside("value"));
+        return Structure.of(Structure.SEQUENCE, List.of(), List.of(key, value));
     }
 
-    private static CanonicalValue encodeUnordered(char tag, Stream<CanonicalValue> elements) {
-        return new CanonicalValue(
-                tag,
-                sorted(elements.map(
-                                element -> element.writeTo(new DigestEncoder()).toArray())
-                        .toList()));
-    }
-
-    /**
-     * Encodes an unordered collection as its size, followed by its encoded elements sorted by their bytes. The sorting
-     * makes the result independent of the iteration order.
-     */
-    static byte[] sorted(List<byte[]> elements) {
-        DigestEncoder encoder = new DigestEncoder().number(elements.size());
-        elements.stream().sorted(Arrays::compareUnsigned).forEachOrdered(encoder::raw);
-        return encoder.toArray();
+    /** All members are retained, because they have to be sorted. */
+    private static <T extends @Nullable Object> Form encodeUnordered(
+            char tag, Collection<T> members, Function<T, Form> encodeMember) {
+        Structure.requireCount(members.size());
+        return Structure.of(tag, List.of(), members.stream().map(encodeMember).toList());
     }
 }

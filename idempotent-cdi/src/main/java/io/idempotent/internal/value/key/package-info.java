@@ -9,8 +9,8 @@
  * text, and {@code Advice} words the remedy for an error.
  *
  * <p>At each call, {@code CallKeyReader} reads the arguments, and {@code CanonicalForms} and
- * {@code PayloadForms} convert them into {@code CanonicalValue}s. {@code DigestEncoder} and {@code FingerprintByName}
- * hash those values. {@code CollisionWarnings} warns if different calls could count as duplicates.
+ * {@code PayloadForms} convert them into {@code Form}s. {@code DigestEncoder} streams those forms into
+ * their hashes. {@code CollisionWarnings} warns if different calls could count as duplicates.
  *
  * <p>Internal: may change any day.
  */

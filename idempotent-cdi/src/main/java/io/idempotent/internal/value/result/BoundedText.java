@@ -38,7 +38,8 @@ final class BoundedText extends Writer {
         text.append(more, offset, length);
     }
 
-    private void requireRoom(int length) {
+    /** Throws unless this many more characters fit. */
+    void requireRoom(long length) {
         if (length > limit - text.length()) {
             throw tooLarge(limit);
         }

@@ -75,7 +75,7 @@ public final class Comparison {
     private final IdentityHashMap<Object, Object> compared = new IdentityHashMap<>();
     private final List<String> deviations = new ArrayList<>();
     private final List<String> doubts = new ArrayList<>();
-    private boolean metNull;
+
     private boolean metCopiedConstant;
     private boolean metEntity;
     private boolean metInitializedField;
@@ -99,11 +99,6 @@ public final class Comparison {
         } catch (ClassNotFoundException absent) {
             return Optional.empty();
         }
-    }
-
-    /** Returns whether the comparison has found a null anywhere in the result. */
-    boolean metNull() {
-        return metNull;
     }
 
     /**
@@ -168,7 +163,7 @@ public final class Comparison {
     }
 
     private @Nullable String compareValues(@Nullable Object first, @Nullable Object again) {
-        metNull |= first == null;
+
         if (first == again) {
             return null;
         }
@@ -254,6 +249,9 @@ public final class Comparison {
         int length = Array.getLength(first);
         if (length != Array.getLength(again)) {
             return " would come back with another length";
+        }
+        if (first.getClass().getComponentType().isPrimitive() && Objects.deepEquals(first, again)) {
+            return null;
         }
         String difference = null;
         for (int i = 0; i < length && difference == null; i++) {

@@ -133,7 +133,8 @@ public final class StoredFields {
                 ? optional.orElse(null)
                 : returned;
         if (value instanceof String text && bare instanceof String shown) {
-            return shown.toUpperCase(Locale.ROOT).contains(text.strip().toUpperCase(Locale.ROOT));
+            return shown.equals(text)
+                    || shown.toUpperCase(Locale.ROOT).contains(text.strip().toUpperCase(Locale.ROOT));
         }
         return value == null || new Comparison().isEqual(value, bare);
     }

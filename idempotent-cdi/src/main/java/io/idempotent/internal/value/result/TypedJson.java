@@ -8,7 +8,9 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,6 +23,7 @@ import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 
 import io.idempotent.internal.support.types.DeclaredTypes;
+import io.idempotent.internal.support.types.JdkClasses;
 import io.idempotent.internal.support.types.UnusableValueException;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +61,7 @@ final class TypedJson {
 
     private final JsonbResultCodec plain;
     private final StoredFields storedFields;
+    private boolean isCertain = true;
 
     /** Creates the serializer for one result. The second argument chooses the fields to write. */
     TypedJson(JsonbResultCodec plain, StoredFields storedFields) {
@@ -91,7 +95,30 @@ final class TypedJson {
         }
     }
 
+    /**
+     * Returns whether the written result is certain to come back unchanged. That holds for the JDK's lists and maps of
+     * ordinary single values, because no code of the application takes part in reading them.
+     */
+    boolean isCertain() {
+        return isCertain;
+    }
+
+    private static boolean isCertain(Object value, Type type, Shape shape) {
+        if (shape instanceof Shape.Leaf) {
+            return PlainTypes.isOrdinarySingle(value, type);
+        }
+        boolean isOfJdk = JdkClasses.contains(value.getClass());
+        return shape instanceof Shape.Choice
+                || (isOfJdk && Shape.raw(type) == List.class)
+                || (isOfJdk && Shape.raw(type) == Map.class && hasDistinctStringKeys((Map<?, ?>) value));
+    }
+
+    private static boolean hasDistinctStringKeys(Map<?, ?> map) {
+        return !(map instanceof IdentityHashMap) && map.keySet().stream().allMatch(String.class::isInstance);
+    }
+
     private void write(Object value, Type type, Shape shape, BoundedText out, int depth) {
+        isCertain = isCertain && isCertain(value, type, shape);
         if (shape instanceof Shape.Choice choice) {
             String name = choice.nameOf(value).orElseThrow(() -> undeclaredTypeError(value, type));
             Type chosen = Objects.requireNonNull(choice.types().get(name));
@@ -121,9 +148,25 @@ final class TypedJson {
             writeFields(value, type, out, depth);
         } else if (ExactDates.covers(type)) {
             ExactDates.write(value).ifPresentOrElse(out::add, () -> plain.writeTo(out, value, type));
+        } else if (type == value.getClass()
+                && (value instanceof Integer || value instanceof Long || value instanceof Boolean)) {
+            out.add(value.toString());
+        } else if (type == String.class && value instanceof String text && needsNoEscape(text)) {
+            out.add("\"").add(text).add("\"");
         } else {
             plain.writeTo(out, value, type);
         }
+    }
+
+    /** A call of JSON-B for each short value would cost more than all the rest. */
+    private static boolean needsNoEscape(String text) {
+        for (int index = 0; index < text.length(); index++) {
+            char next = text.charAt(index);
+            if (next < ' ' || next > '~' || next == '"' || next == '\\') {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static <T extends @Nullable Object> void writeAll(Iterable<T> values, BoundedText out, Consumer<T> writer) {

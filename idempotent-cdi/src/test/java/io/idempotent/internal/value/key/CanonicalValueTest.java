@@ -208,7 +208,7 @@ class CanonicalValueTest {
         for (Object value : new Object[] {
             pojo, Set.of(pojo), Map.of(pojo, "secret"), List.of(pojo), new Thread("secret"), Arrays.asList(1, pojo)
         }) {
-            assertThatThrownBy(() -> CanonicalValue.ofPayload(value))
+            assertThatThrownBy(() -> Keys.payload(value))
                     .isInstanceOf(UnusableValueException.class)
                     .hasMessageNotContaining("secret");
         }
@@ -225,13 +225,11 @@ class CanonicalValueTest {
     @Test
     void payload_comparesRecordComponents() {
         Order order = order("9.90", "note");
-        assertThat(CanonicalValue.ofPayload(order)).isEqualTo(CanonicalValue.ofPayload(order("9.9", "note")));
-        assertThat(CanonicalValue.ofPayload(order)).isNotEqualTo(CanonicalValue.ofPayload(order("9.91", "note")));
-        assertThat(CanonicalValue.ofPayload(order)).isNotEqualTo(CanonicalValue.ofPayload(order("9.90", null)));
-        assertThat(CanonicalValue.ofPayload(new Line("a", null)))
-                .isEqualTo(CanonicalValue.ofPayload(new Renamed("a", null)));
-        assertThat(CanonicalValue.ofPayload(new Line("a", null)))
-                .isNotEqualTo(CanonicalValue.ofPayload(new OtherName("a", null)));
+        assertThat(Keys.payload(order)).isEqualTo(Keys.payload(order("9.9", "note")));
+        assertThat(Keys.payload(order)).isNotEqualTo(Keys.payload(order("9.91", "note")));
+        assertThat(Keys.payload(order)).isNotEqualTo(Keys.payload(order("9.90", null)));
+        assertThat(Keys.payload(new Line("a", null))).isEqualTo(Keys.payload(new Renamed("a", null)));
+        assertThat(Keys.payload(new Line("a", null))).isNotEqualTo(Keys.payload(new OtherName("a", null)));
     }
 
     @Test
@@ -260,25 +258,24 @@ class CanonicalValueTest {
         Map<String, Object> back = new LinkedHashMap<>();
         back.put("a", null);
         back.put("b", 1.0);
-        assertThat(CanonicalValue.ofPayload(there)).isEqualTo(CanonicalValue.ofPayload(back));
-        assertThat(CanonicalValue.ofPayload(there)).isNotEqualTo(CanonicalValue.ofPayload(Map.of("b", 1)));
+        assertThat(Keys.payload(there)).isEqualTo(Keys.payload(back));
+        assertThat(Keys.payload(there)).isNotEqualTo(Keys.payload(Map.of("b", 1)));
     }
 
     @Test
     void payload_ofJson_isThatOfItsValues() {
-        assertThat(CanonicalValue.ofPayload(Json.createObjectBuilder()
+        assertThat(Keys.payload(Json.createObjectBuilder()
                         .add("b", Json.createArrayBuilder().add(1.50).add(true).addNull())
                         .add("a", "x")
                         .build()))
-                .isEqualTo(CanonicalValue.ofPayload(
-                        Map.of("a", "x", "b", Arrays.asList(new BigDecimal("1.5"), true, null))));
+                .isEqualTo(Keys.payload(Map.of("a", "x", "b", Arrays.asList(new BigDecimal("1.5"), true, null))));
     }
 
     @Test
     void payload_hasADepthLimit() {
         List<Object> endless = new ArrayList<>();
         endless.add(endless);
-        assertThatThrownBy(() -> CanonicalValue.ofPayload(endless))
+        assertThatThrownBy(() -> Keys.payload(endless))
                 .isInstanceOf(UnusableValueException.class)
                 .hasMessageContaining("32");
     }
@@ -290,8 +287,7 @@ class CanonicalValueTest {
         assertThat(CanonicalValue.ofKey(new byte[127]).orElseThrow().shown()).isEqualTo("00".repeat(127));
         assertThat(CanonicalValue.ofKey(new byte[1024]).orElseThrow().shown())
                 .isEqualTo("sha256:5f70bf18a086007016e948b04aed3b82103a36bea41755b6cddfaf10ace3c6ef");
-        assertThat(CanonicalValue.ofPayload("x".repeat(100_000)))
-                .isNotEqualTo(CanonicalValue.ofPayload("x".repeat(100_001)));
+        assertThat(Keys.payload("x".repeat(100_000))).isNotEqualTo(Keys.payload("x".repeat(100_001)));
     }
 
     @Test
@@ -315,6 +311,6 @@ class CanonicalValueTest {
     }
 
     private static long distinctPayloads(Object... values) {
-        return Arrays.stream(values).map(CanonicalValue::ofPayload).distinct().count();
+        return Arrays.stream(values).map(Keys::payload).distinct().count();
     }
 }

@@ -93,8 +93,8 @@ class DataFormatsTest {
 
     @Test
     void jsonNode_isAPayload() throws IOException {
-        assertThat(CanonicalValue.ofPayload(json("{'b': [1.50, null], 'a': 'x'}")))
-                .isEqualTo(CanonicalValue.ofPayload(Map.of("a", "x", "b", Arrays.asList(1.5, null))));
+        assertThat(Keys.payload(json("{'b': [1.50, null], 'a': 'x'}")))
+                .isEqualTo(Keys.payload(Map.of("a", "x", "b", Arrays.asList(1.5, null))));
     }
 
     @Test

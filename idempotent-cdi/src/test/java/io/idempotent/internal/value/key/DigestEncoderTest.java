@@ -55,7 +55,9 @@ class DigestEncoderTest {
     /** Everything that enters a digest. */
     record Tuple(Optional<String> tenant, Optional<String> principal, String operation, List<CanonicalValue> parts) {
         byte[] encoded() {
-            return DigestEncoder.encoded(tenant, principal, operation, parts).toArray();
+            return DigestEncoder.collecting()
+                    .key(tenant, principal, operation, parts)
+                    .toArray();
         }
     }
 
@@ -103,8 +105,7 @@ class DigestEncoderTest {
     @Test
     void fingerprintOfNothing_isNone() {
         assertThat(DigestEncoder.fingerprint(List.of())).isEqualTo(Fingerprint.NONE);
-        assertThat(DigestEncoder.fingerprint(List.of(CanonicalValue.ofPayload(null))))
-                .isNotEqualTo(Fingerprint.NONE);
+        assertThat(DigestEncoder.fingerprint(List.of(Keys.payload(null)))).isNotEqualTo(Fingerprint.NONE);
     }
 
     @Test
@@ -125,7 +126,12 @@ class DigestEncoderTest {
         expected.writeBytes(new byte[] {0, 0, (byte) (length >>> 8), (byte) length});
         expected.writeBytes(text);
         expected.write(7);
-        assertThat(new DigestEncoder().frame(text).octet(7).toArray()).isEqualTo(expected.toByteArray());
+        assertThat(DigestEncoder.collecting()
+                        .number(text.length)
+                        .raw(text)
+                        .octet(7)
+                        .toArray())
+                .isEqualTo(expected.toByteArray());
     }
 
     /** The encoding equals the JDK's, except that an unpaired surrogate does not become a question mark. */
@@ -134,16 +140,20 @@ class DigestEncoderTest {
         for (String text :
                 List.of("", "order 4711", "\u007f\u0080\u07ff\u0800\uffff", "\ud83d\ude00", "\u9000\u6b3e")) {
             byte[] expected = text.getBytes(StandardCharsets.UTF_8);
-            assertThat(new DigestEncoder().text(text).toArray())
-                    .isEqualTo(new DigestEncoder().frame(expected).toArray());
+            assertThat(DigestEncoder.collecting().text(text).toArray())
+                    .isEqualTo(DigestEncoder.collecting()
+                            .number(expected.length)
+                            .raw(expected)
+                            .toArray());
         }
-        assertThat(new DigestEncoder().text("a\ud83d").toArray()).containsExactly(0, 0, 0, 4, 'a', 0xED, 0xA0, 0xBD);
+        assertThat(DigestEncoder.collecting().text("a\ud83d").toArray())
+                .containsExactly(0, 0, 0, 4, 'a', 0xED, 0xA0, 0xBD);
     }
 
     @Test
     void hash_coversOnlyWrittenBytes() throws NoSuchAlgorithmException {
-        DigestEncoder frames = new DigestEncoder().text("a").text("b");
-        byte[] hash = frames.sha256();
+        DigestEncoder frames = DigestEncoder.collecting().text("a").text("b");
+        byte[] hash = DigestEncoder.hashing().text("a").text("b").sha256();
         assertThat(hash).isEqualTo(MessageDigest.getInstance("SHA-256").digest(frames.toArray()));
     }
 
@@ -167,11 +177,11 @@ class DigestEncoderTest {
 
     private static CanonicalValue part(Random random) {
         return switch (random.nextInt(8)) {
-            case 0 -> CanonicalValue.ofPayload(random.nextInt(100));
-            case 1 -> CanonicalValue.ofPayload(List.of(text(random), text(random)));
-            case 2 -> CanonicalValue.ofPayload(Map.of(text(random), text(random)));
-            case 3 -> CanonicalValue.ofPayload(new Object[] {null, text(random)});
-            case 4 -> CanonicalValue.ofPayload(text(random).getBytes(StandardCharsets.UTF_8));
+            case 0 -> Keys.payload(random.nextInt(100));
+            case 1 -> Keys.payload(List.of(text(random), text(random)));
+            case 2 -> Keys.payload(Map.of(text(random), text(random)));
+            case 3 -> Keys.payload(new Object[] {null, text(random)});
+            case 4 -> Keys.payload(text(random).getBytes(StandardCharsets.UTF_8));
             default -> CanonicalValue.text(text(random));
         };
     }

@@ -79,7 +79,8 @@ class DigestVectorsTest {
     @ParameterizedTest
     @MethodSource("digests")
     void digest_isAsPublished(Vector vector) {
-        assertThat(hex(DigestEncoder.encoded(
+        assertThat(hex(DigestEncoder.collecting()
+                        .key(
                                 vector.optional("tenant"),
                                 vector.optional("principal"),
                                 unquoted(vector.one("operation")),
@@ -99,7 +100,8 @@ class DigestVectorsTest {
     @ParameterizedTest
     @MethodSource("fingerprints")
     void fingerprint_isAsPublished(Vector vector) {
-        assertThat(hex(DigestEncoder.encoded(vector.parts()).toArray())).isEqualTo(vector.one("encoding"));
+        assertThat(hex(DigestEncoder.collecting().payload(vector.parts()).toArray()))
+                .isEqualTo(vector.one("encoding"));
         assertThat(DigestEncoder.fingerprint(vector.parts()).value().hex()).isEqualTo(vector.one("fingerprint"));
     }
 
@@ -112,14 +114,16 @@ class DigestVectorsTest {
     void childKey_isAsPublished(Vector vector) {
         Digest record = new Digest(Bytes.of(HexFormat.of().parseHex(vector.one("record"))));
 
-        assertThat(hex(DigestEncoder.encoded(record, vector.one("child")).toArray()))
+        assertThat(hex(DigestEncoder.collecting()
+                        .child(record, vector.one("child"))
+                        .toArray()))
                 .isEqualTo(vector.one("encoding"));
         assertThat(DigestEncoder.childKey(record, vector.one("child"))).isEqualTo(vector.one("key"));
     }
 
     private static CanonicalValue part(String line) {
         String[] words = line.split(" ", 2);
-        return CanonicalValue.ofPayload(value(words[0], words.length > 1 ? words[1] : ""));
+        return Keys.payload(value(words[0], words.length > 1 ? words[1] : ""));
     }
 
     private static Object value(String kind, String text) {

@@ -27,7 +27,7 @@ class FingerprintByNameTest {
     private static final Extended NEW = new Extended(10, null, "O-1");
 
     private static Fingerprint of(Object payload) {
-        return FingerprintByName.of(Map.of("payment", CanonicalValue.ofPayload(payload)));
+        return DigestEncoder.fingerprintByName(Map.of("payment", Keys.form(payload)));
     }
 
     @Test
@@ -75,12 +75,12 @@ class FingerprintByNameTest {
 
     @Test
     void partsOfThePayload_countLikeComponents() {
-        CanonicalValue one = CanonicalValue.ofPayload(1);
-        CanonicalValue none = CanonicalValue.ofPayload(null);
+        Form one = Keys.form(1);
+        Form none = Keys.form(null);
 
-        assertThat(FingerprintByName.of(Map.of("a", one, "b", none)))
-                .isEqualTo(FingerprintByName.of(Map.of("a", one)))
-                .isNotEqualTo(FingerprintByName.of(Map.of("a", none, "b", one)));
-        assertThat(FingerprintByName.of(Map.of())).isEqualTo(Fingerprint.NONE);
+        assertThat(DigestEncoder.fingerprintByName(Map.of("a", one, "b", none)))
+                .isEqualTo(DigestEncoder.fingerprintByName(Map.of("a", one)))
+                .isNotEqualTo(DigestEncoder.fingerprintByName(Map.of("a", none, "b", one)));
+        assertThat(DigestEncoder.fingerprintByName(Map.of())).isEqualTo(Fingerprint.NONE);
     }
 }

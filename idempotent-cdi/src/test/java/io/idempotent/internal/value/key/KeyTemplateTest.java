@@ -154,8 +154,7 @@ class KeyTemplateTest {
         assertThat(payload(plan, new Order("4711", new BigDecimal("99.9"), ORDER.customer(), ORDER.lines())))
                 .isEqualTo(payload(plan, ORDER));
         assertThat(payload(plan, null))
-                .isEqualTo(DigestEncoder.fingerprint(
-                        List.of(CanonicalValue.ofPayload(null), CanonicalValue.ofPayload(null))));
+                .isEqualTo(DigestEncoder.fingerprint(List.of(Keys.payload(null), Keys.payload(null))));
     }
 
     @ParameterizedTest

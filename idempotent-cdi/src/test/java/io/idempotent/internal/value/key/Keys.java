@@ -3,6 +3,7 @@
 package io.idempotent.internal.value.key;
 
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -50,6 +51,24 @@ final class Keys {
 
     List<CanonicalValue> parts(String method, String key, Object argument) {
         return read(method, List.of(key), new Object[] {argument}).parts();
+    }
+
+    static Form form(Object payload) {
+        return PayloadForms.of(payload, "", new ArrayList<>()).byName();
+    }
+
+    /** Returns the form of a payload as a value that can be compared with others. */
+    static CanonicalValue payload(Object payload) {
+        return encoded(form(payload));
+    }
+
+    static CanonicalValue encoded(Form form) {
+        if (form instanceof CanonicalValue single) {
+            return single;
+        }
+        DigestEncoder content = DigestEncoder.collecting();
+        form.writeContent(Form.Layout.POSITIONAL, content);
+        return new CanonicalValue(form.tag(), content.toArray());
     }
 
     /** The key of a programmatic call. */

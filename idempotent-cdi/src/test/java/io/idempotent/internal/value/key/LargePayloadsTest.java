@@ -6,12 +6,11 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-import io.idempotent.testing.Allocations;
+import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,8 +18,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The fingerprints of a large payload cost little memory, and the shortcuts that save it change no fingerprint. */
 class LargePayloadsTest {
     record Line(String sku, int count) {}
-
-    record Box(Object content) {}
 
     @Test
     void longList_hasEachRiskOnce() {
@@ -32,18 +29,6 @@ class LargePayloadsTest {
     }
 
     @Test
-    void secondFingerprint_copiesNoValueOncePerLevel() {
-        int size = 100_000;
-        Object nested = "x".repeat(size);
-        for (int level = 0; level < 10; level++) {
-            nested = new Box(nested);
-        }
-        Map<String, CanonicalValue> parts = Map.of("box", CanonicalValue.ofPayload(nested));
-
-        assertThat(Allocations.of(() -> FingerprintByName.of(parts))).isLessThan(4L * size);
-    }
-
-    @Test
     void floatingPointNumber_hasTheFewestDigitsThatReadBack() {
         Random random = new Random(1);
         for (int i = 0; i < 2_000; i++) {
@@ -51,16 +36,33 @@ class LargePayloadsTest {
             double wide = Double.parseDouble("0." + Math.abs(digits) + "e" + random.nextInt(-325, 309));
             float narrow = Float.parseFloat("0." + Math.abs(digits) + "e" + random.nextInt(-46, 39));
 
-            assertThat(CanonicalValue.ofPayload(wide))
-                    .isEqualTo(shortest(wide, text -> Double.parseDouble(text) == wide));
-            assertThat(CanonicalValue.ofPayload(-narrow))
-                    .isEqualTo(shortest(-narrow, text -> Float.parseFloat(text) == -narrow));
+            assertThat(Keys.payload(wide)).isEqualTo(shortest(wide, text -> Double.parseDouble(text) == wide));
+            assertThat(Keys.payload(-narrow)).isEqualTo(shortest(-narrow, text -> Float.parseFloat(text) == -narrow));
+        }
+    }
+
+    @Test
+    void floatingPointNumberNearABoundary_hasTheFewestDigitsThatReadBack() {
+        Random random = new Random(1);
+        for (int i = 0; i < Soak.length(3_000, 3_000_000); i++) {
+            double near = switch (i % 5) {
+                case 0 -> Math.scalb(1.0, random.nextInt(-120, 120));
+                case 1 -> Double.parseDouble("1e" + random.nextInt(-37, 38));
+                case 2 -> random.nextLong() >> random.nextInt(64);
+                case 3 -> random.nextInt(1 << 24) / 1024.0;
+                default -> random.nextDouble();
+            };
+            double wide = near + random.nextInt(-2, 3) * Math.ulp(near);
+            float narrow = (float) near + random.nextInt(-2, 3) * Math.ulp((float) near);
+
+            assertThat(Keys.payload(wide)).isEqualTo(shortest(wide, text -> Double.parseDouble(text) == wide));
+            assertThat(Keys.payload(narrow)).isEqualTo(shortest(narrow, text -> Float.parseFloat(text) == narrow));
         }
     }
 
     private static CanonicalValue shortest(double value, Predicate<String> readsBack) {
         BigDecimal exact = new BigDecimal(value);
-        return CanonicalValue.ofPayload(IntStream.rangeClosed(1, 17)
+        return Keys.payload(IntStream.rangeClosed(1, 17)
                 .mapToObj(digits -> exact.round(new MathContext(digits)))
                 .filter(rounded -> readsBack.test(rounded.toString()))
                 .findFirst()

@@ -140,8 +140,8 @@ class PayloadFormsTest {
 
     private static String hex(Object value) {
         return HexFormat.of()
-                .formatHex(CanonicalValue.ofPayload(value)
-                        .writeTo(new DigestEncoder())
+                .formatHex(Keys.payload(value)
+                        .writeTo(Form.Layout.POSITIONAL, DigestEncoder.collecting())
                         .toArray());
     }
 
@@ -150,10 +150,10 @@ class PayloadFormsTest {
     @Test
     void nanAndInfinities_areValuesOfTheirOwn() {
         assertThat(Stream.of(Double.NaN, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY, Double.MAX_VALUE, 0.0)
-                        .map(value -> CanonicalValue.ofPayload(new Reading(value))))
+                        .map(value -> Keys.payload(new Reading(value))))
                 .doesNotHaveDuplicates();
-        assertThat(CanonicalValue.ofPayload(List.of(Float.NaN, Float.NEGATIVE_INFINITY)))
-                .isEqualTo(CanonicalValue.ofPayload(new double[] {Double.NaN, Double.NEGATIVE_INFINITY}));
+        assertThat(Keys.payload(List.of(Float.NaN, Float.NEGATIVE_INFINITY)))
+                .isEqualTo(Keys.payload(new double[] {Double.NaN, Double.NEGATIVE_INFINITY}));
     }
 
     static final class Sample {
@@ -172,11 +172,13 @@ class PayloadFormsTest {
     /** Release 1.1 accepted these payloads, and stored the fingerprint that omits the field. */
     @Test
     void transientFieldWithAValueThatHasGotAForm_staysOutOfTheFingerprint() {
-        CanonicalValue omitted = CanonicalValue.ofPayload(new Sample(1));
-        assertThat(PayloadForms.of(new Sample(1), "", new ArrayList<>()).first())
+        CanonicalValue omitted = Keys.payload(new Sample(1));
+        assertThat(Keys.encoded(
+                        PayloadForms.of(new Sample(1), "", new ArrayList<>()).first()))
                 .isNotEqualTo(omitted);
         for (Object value : List.of(Double.NaN, Path.of("a"), new File("a"), FileTime.fromMillis(1))) {
-            assertThat(PayloadForms.of(new Sample(value), "", new ArrayList<>()).first())
+            assertThat(Keys.encoded(PayloadForms.of(new Sample(value), "", new ArrayList<>())
+                            .first()))
                     .isEqualTo(omitted);
         }
     }

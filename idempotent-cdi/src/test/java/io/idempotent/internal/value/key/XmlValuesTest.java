@@ -141,11 +141,11 @@ class XmlValuesTest {
         Iban nil = new Iban("7");
         nil.setNil(true);
 
-        assertThat(CanonicalValue.ofPayload(new Iban("7")))
-                .isEqualTo(CanonicalValue.ofPayload(element("iban", "7")))
-                .isEqualTo(CanonicalValue.ofPayload(Map.of("name", new QName("iban"), "nil", false, "value", "7")));
+        assertThat(Keys.payload(new Iban("7")))
+                .isEqualTo(Keys.payload(element("iban", "7")))
+                .isEqualTo(Keys.payload(Map.of("name", new QName("iban"), "nil", false, "value", "7")));
         assertThat(Stream.of(new Iban("7"), new Iban("8"), element("card", "7"), nil, new Iban(null), null))
-                .map(CanonicalValue::ofPayload)
+                .map(Keys::payload)
                 .doesNotHaveDuplicates();
     }
 
@@ -168,7 +168,7 @@ class XmlValuesTest {
             }
         }
 
-        assertThatThrownBy(() -> CanonicalValue.ofPayload(new Signed())).hasMessageContaining("no canonical form");
+        assertThatThrownBy(() -> Keys.payload(new Signed())).hasMessageContaining("no canonical form");
     }
 
     @Test
@@ -194,8 +194,9 @@ class XmlValuesTest {
             Cached cached = new Cached();
             cached.cache = cache;
 
-            assertThat(PayloadForms.of(cached, "", new ArrayList<>()).first())
-                    .isEqualTo(CanonicalValue.ofPayload(new Cached()));
+            assertThat(Keys.encoded(
+                            PayloadForms.of(cached, "", new ArrayList<>()).first()))
+                    .isEqualTo(Keys.payload(new Cached()));
         }
     }
 
@@ -227,7 +228,7 @@ class XmlValuesTest {
                 .newDocument()
                 .createElement("extra"));
 
-        assertThatThrownBy(() -> CanonicalValue.ofPayload(order))
+        assertThatThrownBy(() -> Keys.payload(order))
                 .hasMessageMatching(".*the field 'any' that is a \\S+ElementImpl.*");
         assertThat(SupportedTypes.doubtful(Extensible.class))
                 .map(SupportedTypes.Nested::field)
@@ -244,7 +245,7 @@ class XmlValuesTest {
     }
 
     private static void assertForm(Object value, char tag, String text) {
-        assertThat(CanonicalValue.ofPayload(value).text()).isEqualTo(text);
+        assertThat(Keys.payload(value).text()).isEqualTo(text);
         assertThat(Keys.of(value)).containsExactly(new CanonicalValue(tag, text));
     }
 

@@ -15,6 +15,7 @@ import java.util.TimeZone;
 
 import jakarta.json.bind.annotation.JsonbNumberFormat;
 
+import io.idempotent.ResultNotStorableException;
 import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.value.outcome.OutcomeFormat;
 import org.junit.jupiter.api.Test;
@@ -93,17 +94,21 @@ class FaithfulResultsTest {
     }
 
     @Test
-    void resultThatWouldDiffer_commitsWithoutAReplay() throws Exception {
+    void resultThatCannotBeRestored_isRejected_alsoAfterGoodOnes() throws Exception {
         OutcomeFormat trimmed = format(Trimmed.class);
         assertThat(trimmed.reader().replay(trimmed.returned(new Trimmed("a")))).isEqualTo(new Trimmed("a"));
         assertThat(trimmed.reader().replay(trimmed.returned(new Trimmed(" a")))).isEqualTo(new Trimmed(" a"));
+        assertThatThrownBy(() -> trimmed.returned(new Trimmed("a b"))).isInstanceOf(ResultNotStorableException.class);
+    }
+
+    @Test
+    void resultThatWouldDiffer_commitsWithoutAReplay() {
         Counted counted = new Counted();
         counted.count = 1;
         assertThat(List.of(
-                        trimmed.returned(new Trimmed("a b")),
                         format(Formatted.class).returned(new Formatted(1, new Timestamp(5))),
                         format(Counted.class).returned(counted)))
-                .containsOnly(trimmed.gone());
-        assertThat(warnings).containsExactly("323", "323", "323");
+                .containsOnly(format(Counted.class).gone());
+        assertThat(warnings).containsExactly("323", "323");
     }
 }

@@ -306,9 +306,8 @@ class TypedJsonTest {
             assertThatThrownBy(() -> stored(result, result.getClass()))
                     .isInstanceOf(UnusableValueException.class)
                     .hasMessageNotContaining("TOPSECRET");
-            assertThat(JSON.writeTyped(
-                            result, result.getClass(), 1000, new StoredFields(StoredFields.Reach.COMPUTED_FROM)))
-                    .asString()
+            assertThat(new TypedJson(JSON, new StoredFields(StoredFields.Reach.COMPUTED_FROM))
+                            .write(result, result.getClass(), 1000))
                     .doesNotContain("TOPSECRET");
         }
     }

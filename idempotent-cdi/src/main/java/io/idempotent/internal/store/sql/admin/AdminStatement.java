@@ -77,16 +77,6 @@ public enum AdminStatement implements Sql {
             SELECT {record} WHERE r.state = 'D' ORDER BY r.doubt_at, r.id {limit}"""),
 
     /**
-     * Lists for the console the completed calls that threw an exception, and the claims that the database committed
-     * before their method had ended. The newest come first.
-     */
-    FAILED_RECORDS(Locks.NONE, """
-            SELECT {record}
-            WHERE r.state = 'S' AND r.expires_at > {now}
-              AND ((r.failure_note IS NOT NULL AND {lacks_outcome_kind}) OR ({as_claimed} AND {has_gone_kind}))
-            ORDER BY r.handled_at DESC, r.id DESC {limit}"""),
-
-    /**
      * Releases a completed record at an operator's request, so that the call can run again. The row gets a new owner
      * id, because the attempt that completed it may still be active. With the old id, that attempt could change the
      * result afterwards, or mistake the operator's release for its own.
@@ -232,6 +222,8 @@ public enum AdminStatement implements Sql {
             "{outcome_kind} <> :outcome_kind",
             "has_gone_kind",
             "{outcome_kind} = :gone_kind",
+            "has_failure_kind",
+            "{outcome_kind} = :failure_kind",
             "result_length",
             "OCTET_LENGTH(result)",
             "key_length",

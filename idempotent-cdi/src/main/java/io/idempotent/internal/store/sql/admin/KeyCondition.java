@@ -40,7 +40,7 @@ final class KeyCondition {
     Parameters parameters() {
         Parameters all = Parameters.NONE;
         for (int index = 0; index < patterns.size(); index++) {
-            all = all.and(nameParameter(index), patterns.get(index));
+            all = all.and(Parameters.numbered("pattern", index), patterns.get(index));
         }
         return all;
     }
@@ -56,14 +56,9 @@ final class KeyCondition {
         for (String pattern : alternatives.distinct().toList()) {
             // An ESCAPE clause can cost time for each row. Without one, some databases take a backslash as the escape.
             String escape = pattern.contains("!") || pattern.contains("\\") ? " ESCAPE '!'" : "";
-            conditions.add("r.key_text LIKE :" + nameParameter(patterns.size()) + escape);
+            conditions.add("r.key_text LIKE :" + Parameters.numbered("pattern", patterns.size()) + escape);
             patterns.add(pattern);
         }
         return "(" + String.join(" OR ", conditions) + ")";
-    }
-
-    /** The name of a parameter cannot have digits, so its length tells it from the others. */
-    private static String nameParameter(int index) {
-        return "pattern" + "_".repeat(index);
     }
 }

@@ -57,6 +57,7 @@ public record RecordRow(
 
     public static final Bytes REJECTION = kind(OutcomeKind.REJECTION);
     public static final Bytes GONE = kind(OutcomeKind.GONE);
+    public static final Bytes FAILURE = kind(OutcomeKind.FAILURE);
 
     private static final String UNFINISHED_CLAIM =
             "The database committed this call before it had ended, as it does before DDL. Unless the call is still"
@@ -104,7 +105,7 @@ public record RecordRow(
         if (kind.equals(REJECTION) || kind.equals(kind(OutcomeKind.CODED_REJECTION))) {
             return false;
         }
-        return kind.equals(kind(OutcomeKind.FAILURE))
+        return kind.equals(FAILURE)
                 || definition.map(Definition::replayOn).orElse(List.of()).stream()
                         .noneMatch(listed -> isSubclass(type, listed));
     }

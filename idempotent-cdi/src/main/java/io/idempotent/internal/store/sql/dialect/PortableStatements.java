@@ -48,7 +48,8 @@ final class PortableStatements {
         all.put("bigint", syntax.bigint());
         all.put("outcome_kind", syntax.outcomeKind());
         all.put("lacks_outcome_kind", syntax.lacksOutcomeKind());
-        all.put("has_gone_kind", syntax.hasGoneKind());
+        all.put("has_gone_kind", syntax.hasKind().formatted(":gone_kind"));
+        all.put("has_failure_kind", syntax.hasKind().formatted(":failure_kind"));
         all.put("result_length", syntax.lengthFunction() + "(result)");
         all.put("key_length", syntax.lengthFunction() + "(key_text)");
         all.put("without_locks", syntax.withoutLocks());

@@ -52,7 +52,7 @@ record Vendor(
      * @param outcomeKind an expression for binary data that ends with the second byte of {@code r.result}
      * @param lacksOutcomeKind a condition that this byte differs from <code>:outcome_kind</code>; always true if the
      *     database cannot compare the byte
-     * @param hasGoneKind a condition that this byte equals <code>:gone_kind</code>; always true if the database cannot
+     * @param hasKind a condition that this byte equals the parameter that replaces <code>%s</code>; always true if the database cannot
      *     compare the byte
      * @param lengthFunction the function that returns the length of binary data in bytes
      * @param withoutLocks the suffix for a query that must not wait for writers and may see uncommitted rows; empty if
@@ -65,7 +65,7 @@ record Vendor(
             String bigint,
             String outcomeKind,
             String lacksOutcomeKind,
-            String hasGoneKind,
+            String hasKind,
             String lengthFunction,
             String withoutLocks,
             Optional<String> transactionId) {
@@ -81,7 +81,7 @@ record Vendor(
                     bigint,
                     outcomeKind,
                     outcomeKind + " <> :outcome_kind",
-                    outcomeKind + " = :gone_kind",
+                    outcomeKind + " = %s",
                     "OCTET_LENGTH",
                     "",
                     Optional.empty());
@@ -94,7 +94,7 @@ record Vendor(
                     bigint,
                     outcomeKind,
                     lacksOutcomeKind,
-                    hasGoneKind,
+                    hasKind,
                     lengthFunction,
                     withoutLocks,
                     Optional.of(id));
@@ -102,15 +102,7 @@ record Vendor(
 
         Syntax withLengthFunction(String name) {
             return new Syntax(
-                    clock,
-                    oneRow,
-                    bigint,
-                    outcomeKind,
-                    lacksOutcomeKind,
-                    hasGoneKind,
-                    name,
-                    withoutLocks,
-                    transactionId);
+                    clock, oneRow, bigint, outcomeKind, lacksOutcomeKind, hasKind, name, withoutLocks, transactionId);
         }
     }
 

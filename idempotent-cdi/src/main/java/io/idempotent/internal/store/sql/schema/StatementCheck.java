@@ -17,6 +17,7 @@ import io.idempotent.internal.store.sql.Row.State;
 import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.SqlDatabase;
 import io.idempotent.internal.store.sql.admin.AdminStatement;
+import io.idempotent.internal.store.sql.admin.FailedCalls;
 import io.idempotent.internal.store.sql.admin.RecordRow;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
@@ -71,6 +72,7 @@ public final class StatementCheck {
                     runStep(shared.name(), () -> send(session, statement));
                 }
             }
+            runStep("FAILED_RECORDS", () -> send(session, withoutRows(FailedCalls.FIRST_PAGE)));
             runStep("reservation", () -> reserve(session));
             return true;
         });
@@ -150,10 +152,7 @@ public final class StatementCheck {
     private void send(Session session, Sql statement) throws SQLException {
         Parameters values = samples(Probe.reservation());
         if (statement.template().startsWith("SELECT")) {
-            session.find(
-                    statement == AdminStatement.FAILED_RECORDS ? withoutRows(statement) : statement,
-                    row -> true,
-                    values.and("state", State.IN_DOUBT));
+            session.find(statement, row -> true, values.and("state", State.IN_DOUBT));
         } else if (statement == SqlStatement.COMPLETE || statement == AdminStatement.ERASE) {
             session.update(statement, values.and("result", NULL).and("failure", NULL));
         } else {
@@ -193,6 +192,7 @@ public final class StatementCheck {
                 .and("usable_until", NEVER)
                 .and("outcome_kind", RecordRow.REJECTION)
                 .and("gone_kind", RecordRow.GONE)
+                .and("failure_kind", RecordRow.FAILURE)
                 .and("after_time", NEVER)
                 .and("after_id", NO_ROW)
                 .and("limit", 1);

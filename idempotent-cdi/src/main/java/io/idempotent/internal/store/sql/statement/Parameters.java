@@ -29,6 +29,11 @@ public final class Parameters {
         this.others = others;
     }
 
+    /** Returns the name of one of several like parameters. A name cannot have digits, so its length tells them apart. */
+    public static String numbered(String name, int index) {
+        return name + "_".repeat(index);
+    }
+
     public static Parameters of(String name, Object value) {
         return NONE.and(name, value);
     }
