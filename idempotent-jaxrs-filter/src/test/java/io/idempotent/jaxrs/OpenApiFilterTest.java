@@ -115,6 +115,9 @@ class OpenApiFilterTest extends AbstractHttpTest {
                 .extracting(Parameter::getDescription)
                 .isEqualTo("own");
         assertThat(own.getResponses().getAPIResponse("409").getDescription()).isEqualTo("own");
+        assertThat(own.getResponses().getAPIResponse("503").getDescription().lines())
+                .hasSizeGreaterThan(1)
+                .allMatch(line -> line.matches("- `[a-z-]+`: .+"));
         assertThat(own.getResponses().hasAPIResponse("422")).isTrue();
     }
 

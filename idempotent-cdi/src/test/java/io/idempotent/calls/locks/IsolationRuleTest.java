@@ -136,6 +136,24 @@ class IsolationRuleTest {
         }
     }
 
+    @Test
+    void lockWhoseRowWasDeleted_runs_andBlocksNoNewKey() throws Exception {
+        start(Store.DATABASE, READ_COMMITTED);
+        IdempotentOperation<Void> lock =
+                lock("lock").whenInProgress(WhenInProgress.WAIT).build();
+        for (int round = 0; round < 2; round++) {
+            stock.inTransaction(() -> run(lock, () -> stock.addOne(TEA)));
+        }
+        application.execute("DELETE FROM idempotency_reservation WHERE operation = 'lock'");
+
+        stock.inTransaction(() -> run(lock, () -> {
+            new Caller<>(() -> lock.key("another").runWithStatus(() -> {})).get();
+            return stock.addOne(TEA);
+        }));
+
+        assertThat(stock.readTotal(TEA)).isEqualTo(3);
+    }
+
     @ParameterizedTest
     @EnumSource
     void callerThatReadsFirst_isRejectedAtRepeatableRead_andNeverSkipped(Store kind) throws Exception {

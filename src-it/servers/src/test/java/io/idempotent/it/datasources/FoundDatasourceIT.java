@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * An application without settings gets the only datasource that it declares. On Quarkus, {@code LoginsIT}
+ * An application without settings gets the only datasource that it declares. On Quarkus and Helidon, {@code LoginsIT}
  * runs without that setting.
  */
 @Tag("slow")

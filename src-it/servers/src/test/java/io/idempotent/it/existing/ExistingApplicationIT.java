@@ -93,6 +93,21 @@ class ExistingApplicationIT {
     }
 
     @Test
+    void wildFly_withoutTheHttpModule_alsoRejectsTheSwitch() throws IOException {
+        Libraries withRedisson = Libraries.ofSample("(?!idempotent-jaxrs).*");
+        WebArchive war = war("core", withRedisson, "idempotent.redis.address=" + redis.address());
+        try (WildFlyServer server = new WildFlyServer("WildFly core", "wildfly", Jdk.from(17))) {
+            server.start(
+                    Map.of(),
+                    List.of(Deployment.of(
+                            "alone", ShrinkWrap.create(WebArchive.class).addClass(Members.class), READY)));
+
+            server.assertRejects(
+                    Deployment.of("core", war.addClass(Members.class), READY).war(), "IDEMPOTENT-790");
+        }
+    }
+
+    @Test
     void wildFly_applicationWithJackson_needsTheValueTrue() {
         String webXml = Applications.webXmlOfTheGuide();
         String ready = "api/users";

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.bridge;
+package io.idempotent.internal.support.platform;
 
 import javax.xml.stream.XMLStreamException;
 
@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 
-class WebXmlTest {
+class WildFlyJsonTest {
     @ParameterizedTest
     @CsvSource({
         "<context-param><param-name> json </param-name></context-param>, true",
@@ -21,6 +21,6 @@ class WebXmlTest {
     void onlyAContextParameter_counts(String content, boolean isSet) throws XMLStreamException {
         byte[] file = ("<web-app>" + content + "</web-app>").getBytes(UTF_16);
 
-        assertThat(WebXml.hasContextParameter(file, "json")).isEqualTo(isSet);
+        assertThat(WildFlyJson.hasContextParameter(file, "json")).isEqualTo(isSet);
     }
 }
