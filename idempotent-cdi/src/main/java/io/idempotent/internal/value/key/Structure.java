@@ -37,8 +37,8 @@ final class Structure implements Form {
     private int lengthByName = Integer.BYTES;
 
     // The indexes of the members in the order of writing, for the layouts in which they have to be sorted.
-    private int @Nullable [] order;
-    private int @Nullable [] orderByName;
+    private int @Nullable [] positionalOrder;
+    private int @Nullable [] byNameOrder;
 
     /**
      * Begins a structure, to which the given number of members must be added.
@@ -145,12 +145,12 @@ final class Structure implements Form {
     private int indexAt(int place, Layout layout) {
         boolean isUnordered = tag == SET || tag == PAIRS;
         if (layout == Layout.BY_NAME && (isUnordered || tag == OBJECT)) {
-            orderByName = orderByName == null ? sort(layout) : orderByName;
-            return orderByName[place];
+            byNameOrder = byNameOrder == null ? sort(layout) : byNameOrder;
+            return byNameOrder[place];
         }
         if (isUnordered) {
-            order = order == null ? sort(layout) : order;
-            return order[place];
+            positionalOrder = positionalOrder == null ? sort(layout) : positionalOrder;
+            return positionalOrder[place];
         }
         return place;
     }
