@@ -84,7 +84,7 @@ sealed interface PlainValue {
         }
 
         private boolean isSame(@Nullable Object original, @Nullable Object copy) {
-            return original == null || copy == null ? original == copy : type.isSame(original, copy);
+            return (original == null || copy == null) ? original == copy : type.isSame(original, copy);
         }
     }
 
