@@ -3,7 +3,6 @@
 package io.idempotent.internal.value.key;
 
 import java.util.IdentityHashMap;
-import java.util.Map;
 
 import io.idempotent.internal.support.types.NotThreadSafe;
 import io.idempotent.internal.value.key.Form.Layout;
@@ -22,7 +21,7 @@ final class SharedForms {
 
     private record Known(Form form, PayloadPosition position) {}
 
-    private final Map<Object, Known> known = new IdentityHashMap<>(2);
+    private final IdentityHashMap<Object, Known> known = new IdentityHashMap<>(2);
     private long valuesRead;
     private long forgottenAt;
 

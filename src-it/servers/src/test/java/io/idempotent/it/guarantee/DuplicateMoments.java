@@ -27,6 +27,7 @@ final class DuplicateMoments {
 
     private final Http http;
     private final TaskTables tables;
+    private final boolean isBehindProvider;
     private final List<String> breaches = new ArrayList<>();
     private final List<Committed> committed = new ArrayList<>();
 
@@ -99,7 +100,9 @@ final class DuplicateMoments {
 
     private record Committed(Request request, String response, TaskTables.Snapshot record) {}
 
-    DuplicateMoments(Http http, TaskTables tables) {
+    /** Behind a declared provider, no commit stores a response, because JSON cannot restore all fields of the entities. */
+    DuplicateMoments(Http http, TaskTables tables, boolean isBehindProvider) {
+        this.isBehindProvider = isBehindProvider;
         this.http = http;
         this.tables = tables;
     }
@@ -154,7 +157,7 @@ final class DuplicateMoments {
         compare(call, Moment.DURING_THE_METHOD, duringMethod.join());
         compare(call, Moment.BETWEEN_COMMIT_AND_RESPONSE, beforeResponse);
         compare(call, Moment.AFTER_THE_RESPONSE, send(request, "duplicate").join());
-        boolean needsTwoCommits = !one.key().isFromArguments() && one.result().isStoredByCommit();
+        boolean needsTwoCommits = !one.key().isFromArguments() && isStoredByCommit(one);
         if (needsTwoCommits && !tables.readNewestRecord().equals(record)) {
             breaches.add(one + ": the request committed a third time");
         }
@@ -270,11 +273,15 @@ final class DuplicateMoments {
                 return !isInProgress(latest.get());
             });
         }
-        boolean mayBeGone =
-                moment == Moment.AFTER_A_CRASH && !call.request().of().result().isStoredByCommit();
+        boolean mayBeGone = moment == Moment.AFTER_A_CRASH
+                && !isStoredByCommit(call.request().of());
         if (!latest.get().equals(call.response()) && !(mayBeGone && latest.get().contains("answer-gone"))) {
             breaches.add(call.request().of() + ", " + moment + ": got " + latest + " instead of " + call.response());
         }
+    }
+
+    private boolean isStoredByCommit(Case one) {
+        return !isBehindProvider && one.result().isStoredByCommit();
     }
 
     private static boolean isInProgress(String response) {

@@ -121,7 +121,7 @@ class DuplicateMomentsIT {
                 Map.of("QUARKUS_DATASOURCE_JDBC_URL", url));
     }
 
-    /** This program has the other scenarios, too, and so Redis, a logged-in user and a {@code PrincipalResolver}. */
+    /** This program has the other scenarios, too, and so Redis, a logged-in user, a {@code PrincipalResolver} and a declared filter. */
     @Test
     @Tag("slow")
     void helidon() throws Exception {
@@ -136,7 +136,7 @@ class DuplicateMomentsIT {
         }
     }
 
-    /** The third installation has a {@code PrincipalResolver} that rolls back the transaction in which it is asked. */
+    /** The third installation has a {@code PrincipalResolver} whose EJB throws for every guest. */
     private static void runOnEachPool(ServerProcess server, int step) throws SQLException {
         try (server) {
             List<Installation> installations = List.of(
@@ -184,8 +184,10 @@ class DuplicateMomentsIT {
 
     private static List<String> findBreaches(ServerProcess server, Installation installation) throws SQLException {
         try (TaskTables tables = new TaskTables(installation.url())) {
-            DuplicateMoments moments =
-                    new DuplicateMoments(new Http(server.address(installation.deployment())), tables);
+            DuplicateMoments moments = new DuplicateMoments(
+                    new Http(server.address(installation.deployment())),
+                    tables,
+                    /* isBehindProvider= */ server instanceof HelidonServer);
             for (Case one : installation.cases()) {
                 moments.sendWithDuplicates(one);
             }

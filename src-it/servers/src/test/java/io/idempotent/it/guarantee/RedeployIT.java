@@ -149,9 +149,15 @@ class RedeployIT {
         return createWar(server)
                 .with(FollowUps.class)
                 .with(Map.of(
-                        "idempotent.http.allow-anonymous", "true",
-                        "idempotent.reconcile.interval", "1s",
-                        "idempotent.microprofile-metrics.enabled", String.valueOf(hasMetrics(server))));
+                        "idempotent.http.allow-anonymous",
+                        "true",
+                        "idempotent.reconcile.interval",
+                        "1s",
+                        // The applications with and without tenants take turns on one database.
+                        "idempotent.suppress-checks",
+                        "*:380",
+                        "idempotent.microprofile-metrics.enabled",
+                        String.valueOf(hasMetrics(server))));
     }
 
     private static boolean hasMetrics(DroppingServer server) {

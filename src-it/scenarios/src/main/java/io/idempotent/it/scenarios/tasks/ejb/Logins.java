@@ -9,7 +9,7 @@ import jakarta.inject.Inject;
 
 import io.idempotent.spi.PrincipalResolver;
 
-/** Asks an EJB for the user. The EJB throws for a guest, which marks the current transaction for rollback. */
+/** Asks an EJB for the user. The EJB throws for a guest, so it must stay out of the caller's transaction. */
 @ApplicationScoped
 public class Logins implements PrincipalResolver {
     @Inject

@@ -4,6 +4,8 @@ package io.idempotent.it.scenarios.tasks.ejb;
 
 import jakarta.ejb.ApplicationException;
 import jakarta.ejb.Stateless;
+import jakarta.ejb.TransactionAttribute;
+import jakarta.ejb.TransactionAttributeType;
 
 /** Finds no user, because every caller is a guest. */
 @Stateless
@@ -14,6 +16,7 @@ public class Users {
         private static final long serialVersionUID = 1L;
     }
 
+    @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
     public String findCurrent() {
         throw new UnknownUserException();
     }
