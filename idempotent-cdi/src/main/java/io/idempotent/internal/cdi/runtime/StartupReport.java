@@ -88,12 +88,12 @@ final class StartupReport {
         if (stores.datasources().all().isEmpty() && !stores.isEmpty()) {
             log();
         }
-        if (stores.databases().isPresent() && PersistenceUnits.areAllResourceLocal(application.modules())) {
+        if (stores.databases().isPresent() && PersistenceUnits.areAllOutsideJta(application.modules())) {
             // This is no error, because the idempotent methods may write through JDBC, or declare their recovery.
             findings.warn(new Problem(
                     Message.DATABASE_WITHOUT_PERSISTENCE_UNIT,
                     "persistence.xml",
-                    "no persistence unit uses JTA. " + PersistenceUnits.USE_JTA));
+                    "no persistence unit has a JTA datasource.  " + PersistenceUnits.USE_JTA));
         }
         List<String> ofUnits = stores.databases().isPresent()
                 ? PersistenceUnits.datasources(application.modules(), ConfigProvider.getConfig())

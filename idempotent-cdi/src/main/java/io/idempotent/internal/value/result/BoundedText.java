@@ -23,7 +23,8 @@ final class BoundedText extends Writer {
     }
 
     static UnusableValueException tooLarge(int limit) {
-        return new UnusableValueException("it has more bytes than idempotent.max-result allows (" + limit + ")");
+        return new UnusableValueException(
+                "it has more bytes than idempotent.max-result allows (" + limit + "), which you can raise");
     }
 
     BoundedText add(String more) {
