@@ -202,12 +202,13 @@ public final class DigestEncoder {
         return this;
     }
 
-    @SuppressWarnings("deprecation") // The method copies the low byte of each character, which is right for ASCII.
     private DigestEncoder ascii(String text) {
         for (int from = 0; from < text.length(); from += CHUNK) {
             int count = Math.min(CHUNK, text.length() - from);
             makeRoom(count);
-            text.getBytes(from, from + count, content, length);
+            for (int index = 0; index < count; index++) {
+                content[length + index] = (byte) text.charAt(from + index);
+            }
             length += count;
         }
         return this;

@@ -34,7 +34,7 @@ public final class FailedCalls {
     private static final String CANDIDATES = """
             SELECT {record}
             WHERE r.state = 'S' AND r.expires_at > {now}
-              AND ((r.failure_note IS NOT NULL AND {lacks_outcome_kind} AND ({has_failure_kind} OR NOT (%s)))
+              AND ((r.failure_note IS NOT NULL AND {lacks_outcome_kind} AND ({has_failure_kind} OR NOT ({is_expected})))
                    OR ({as_claimed} AND {has_gone_kind}))
               AND (r.handled_at < :after_time OR (r.handled_at = :after_time AND r.id < :after_id))
             ORDER BY r.handled_at DESC, r.id DESC {limit}""";
@@ -97,10 +97,10 @@ public final class FailedCalls {
     private static Sql query(int omitted) {
         StringBuilder isExpected = new StringBuilder("1 = 0");
         for (int index = 0; index < omitted; index++) {
-            isExpected.append(" OR (r.operation = :%s AND r.failure_note = :%s)"
-                    .formatted(Parameters.numbered("operation", index), Parameters.numbered("exception", index)));
+            isExpected.append(" OR (r.operation = :" + Parameters.numbered("operation", index)
+                    + " AND r.failure_note = :" + Parameters.numbered("exception", index) + ")");
         }
-        return Sql.of(Sql.Locks.NONE, CANDIDATES.formatted(isExpected));
+        return Sql.of(Sql.Locks.NONE, CANDIDATES.replace("{is_expected}", isExpected));
     }
 
     private Parameters parameters() {

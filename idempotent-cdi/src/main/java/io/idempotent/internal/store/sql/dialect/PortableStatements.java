@@ -3,6 +3,7 @@
 package io.idempotent.internal.store.sql.dialect;
 
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 
 import io.idempotent.internal.store.sql.admin.AdminStatement;
@@ -48,8 +49,8 @@ final class PortableStatements {
         all.put("bigint", syntax.bigint());
         all.put("outcome_kind", syntax.outcomeKind());
         all.put("lacks_outcome_kind", syntax.lacksOutcomeKind());
-        all.put("has_gone_kind", syntax.hasKind().formatted(":gone_kind"));
-        all.put("has_failure_kind", syntax.hasKind().formatted(":failure_kind"));
+        all.put("has_gone_kind", String.format(Locale.ROOT, syntax.hasKind(), ":gone_kind"));
+        all.put("has_failure_kind", String.format(Locale.ROOT, syntax.hasKind(), ":failure_kind"));
         all.put("result_length", syntax.lengthFunction() + "(result)");
         all.put("key_length", syntax.lengthFunction() + "(key_text)");
         all.put("without_locks", syntax.withoutLocks());
