@@ -24,6 +24,7 @@ import jakarta.json.JsonValue;
 
 import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.support.types.JdkClasses;
+import io.idempotent.internal.support.types.NotThreadSafe;
 import io.idempotent.internal.support.types.UnusableValueException;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  *   anything else     as JSON-B writes it
  * </pre>
  */
+@NotThreadSafe
 final class TypedJson {
     /**
      * The prefix that identifies a result in this format. No valid JSON begins like this. So an older release that
