@@ -48,6 +48,11 @@
           <groupId>io.helidon.microprofile.openapi</groupId>
           <artifactId>*</artifactId>
         </exclusion>
+        <!-- Without Helidon's own pool, the application has only one datasource. -->
+        <exclusion>
+          <groupId>io.helidon.integrations.cdi</groupId>
+          <artifactId>helidon-integrations-cdi-datasource-hikaricp</artifactId>
+        </exclusion>
       </exclusions>
     </dependency>
     <dependency>

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,9 @@ public final class UnloadedRelations {
     private static final PerClass<List<Field>> DATA_FIELDS = new PerClass<>(UnloadedRelations::findDataFields);
     private static final PerClass<List<Field>> HOLDER_FIELDS = new PerClass<>(UnloadedRelations::findHolderFields);
 
+    /** The allowance for the objects of a result that its serializer omits. */
+    private static final int MAX_UNSTORED_PARTS = 100_000;
+
     private final List<Object> relations = new ArrayList<>();
 
     /** The units of work that already use the transaction's connection. Their commit forgets that. */
@@ -66,21 +70,35 @@ public final class UnloadedRelations {
         return loader != null && Product.load(VALUE_HOLDER, loader).isPresent();
     }
 
-    /** Looks through a result that is stored as data, and whose fields therefore do not lead to the server's objects. */
-    public static Optional<UnloadedRelations> findIn(Object result) {
+    /**
+     * Looks through a result that is stored as data, and whose fields therefore do not lead to the server's objects.
+     *
+     * @param maxResult the size of the largest stored result. Each object takes at least two bytes of it, so the search
+     *     ends at the number of objects that no stored result has
+     */
+    public static Optional<UnloadedRelations> findIn(Object result, int maxResult) {
+        int mostParts = maxResult / 2 + MAX_UNSTORED_PARTS;
         Set<Object> parts = newIdentitySet();
-        Deque<Object> open = new ArrayDeque<>(List.of(result));
+        parts.add(result);
+        Deque<Object> open = new ArrayDeque<>(parts);
         while (!open.isEmpty()) {
-            Object part = open.remove();
-            if (parts.add(part)) {
-                for (Object nested : readNestedObjects(part)) {
-                    if (nested != null) {
+            try {
+                Iterator<?> members = readNestedObjects(open.remove()).iterator();
+                while (parts.size() <= mostParts && members.hasNext()) {
+                    Object nested = members.next();
+                    if (nested != null && mayHaveRelations(nested) && parts.add(nested)) {
                         open.add(nested);
                     }
                 }
+            } catch (IllegalAccessException | RuntimeException | LinkageError unreadable) {
+                // The serialization meets the same failure, and reports it.
             }
         }
         return findAmong(parts);
+    }
+
+    private static boolean mayHaveRelations(Object value) {
+        return !(value instanceof String) && !(value instanceof Number && JdkClasses.contains(value.getClass()));
     }
 
     /** Looks at the given objects of a result, such as its entities and their collections. */
@@ -129,16 +147,11 @@ public final class UnloadedRelations {
         return EclipseLinkFlush.block(transactionKey, relations, connectedUnits);
     }
 
-    private static Collection<?> readNestedObjects(Object owner) {
-        try {
-            if (owner instanceof Object[] array) {
-                return Arrays.asList(array);
-            }
-            return JdkClasses.contains(owner.getClass()) ? readElements(owner) : readDataFields(owner);
-        } catch (IllegalAccessException | RuntimeException | LinkageError unreadable) {
-            // The serialization meets the same failure, and reports it.
-            return List.of();
+    private static Collection<?> readNestedObjects(Object owner) throws IllegalAccessException {
+        if (owner instanceof Object[] array) {
+            return Arrays.asList(array);
         }
+        return JdkClasses.contains(owner.getClass()) ? readElements(owner) : readDataFields(owner);
     }
 
     private static Collection<?> readElements(Object container) {
@@ -147,12 +160,12 @@ public final class UnloadedRelations {
             return List.of(backing.get());
         }
         if (container instanceof Map<?, ?> map) {
-            return new ArrayList<>(map.values());
+            return map.values();
         }
         if (container instanceof Optional<?> optional) {
             return optional.stream().toList();
         }
-        return container instanceof Collection<?> collection ? new ArrayList<>(collection) : List.of();
+        return container instanceof Collection<?> collection ? collection : List.of();
     }
 
     private static List<@Nullable Object> readDataFields(Object owner) throws IllegalAccessException {
