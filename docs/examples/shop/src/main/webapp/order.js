@@ -5,7 +5,9 @@ const output = form.querySelector("output");
 
 async function order() {
   const request = { method: "POST", body: new URLSearchParams(new FormData(form)) };
-  const response = await fetchOnce(form.action, request, { newKey: () => fetchToken("api/idempotent/token?operation=place-order") });
+  const response = await fetchOnce(form.action, request, {
+    newKey: () => fetchToken("api/idempotent/token?operation=place-order"),
+  });
   const text = await response.text();
   if (response.ok) form.reset(); // Otherwise a later click would order the same again.
   return response.ok ? text : `Not confirmed. Error ${response.status}: ${text}`;
