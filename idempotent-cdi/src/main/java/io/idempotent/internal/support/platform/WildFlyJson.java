@@ -4,6 +4,7 @@ package io.idempotent.internal.support.platform;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import javax.xml.stream.XMLStreamException;
 
@@ -28,17 +29,17 @@ public final class WildFlyJson {
     private WildFlyJson() {}
 
     /**
-     * Fails the deployment if the server has chosen Jackson for an application that has not asked for it.
+     * Returns an error if the server has chosen Jackson for an application that has not asked for it.
      *
      * @param application the payload of CDI's event that the application scope has begun
      */
-    public static void rejectIfSwitched(Object application, BooleanSupplier usesRedisson) {
+    public static Optional<Problem> unaskedSwitch(Object application, BooleanSupplier usesRedisson) {
         if (application instanceof ServletContext web
                 && Boolean.parseBoolean(web.getInitParameter(PARAMETER))
                 && usesRedisson.getAsBoolean()
                 && !isInConfig()
                 && !mayBeInWebXml(web)) {
-            Warnings.failDeployment(new Problem(
+            return Optional.of(new Problem(
                     Message.JSON_SWITCHED_TO_JACKSON,
                     PARAMETER,
                     "with Redisson, WildFly writes all responses with Jackson, which shows fields that have"
@@ -46,6 +47,7 @@ public final class WildFlyJson {
                             + " JSON-B before Redisson, or true if it used Jackson. With the wrong value, responses"
                             + " show hidden fields"));
         }
+        return Optional.empty();
     }
 
     /** The server's own value is in the config, too, but with a low ordinal. */
