@@ -55,3 +55,8 @@ CREATE TABLE IF NOT EXISTS idempotency_series (
   last_number    BIGINT NOT NULL,
   CONSTRAINT pk_idem_series PRIMARY KEY (digest)
 );
+
+-- A call in its caller's transaction restores lastval() with this sequence. It holds no data.
+-- The application's user needs USAGE and UPDATE on it.
+CREATE SEQUENCE IF NOT EXISTS idempotency_lastval MINVALUE -9223372036854775808 CYCLE
+  OWNED BY idempotency_lease.reservation_id;

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The rows that the library inserts in a caller's transaction leave that caller's {@code LAST_INSERT_ID()} alone. */
-@OnDatabases(TestDatabase.MARIADB)
+/** The rows that the library inserts in a caller's transaction leave that caller's last generated id alone. */
+@OnDatabases({TestDatabase.POSTGRESQL, TestDatabase.MARIADB})
 class GeneratedIdTest {
     private final TestDatabase database;
 
@@ -33,7 +33,13 @@ class GeneratedIdTest {
         Map<String, String> settings =
                 Map.of("idempotent.datasource", "default", "idempotent.suppress-checks", "*:735");
         try (Application application = Application.start(database, settings, Ledger.class)) {
-            application.execute(Ledger.table(database) + " AUTO_INCREMENT = 5000");
+            boolean isPostgres = database == TestDatabase.POSTGRESQL;
+            application.execute(Ledger.table(database));
+            application.execute(
+                    isPostgres
+                            ? "ALTER TABLE ledger ALTER id RESTART 5000"
+                            : "ALTER TABLE ledger AUTO_INCREMENT = 5000");
+            String lastId = isPostgres ? "SELECT lastval()" : "SELECT LAST_INSERT_ID()";
             Idempotency idempotency = application.bean(Idempotency.class);
             IdempotentOperation<Void> line = idempotency.operation("line").build();
             IdempotentOperation<Void> lock = idempotency
@@ -41,7 +47,7 @@ class GeneratedIdTest {
                     .whenSucceeded(WhenSucceeded.RUN_AGAIN)
                     .build();
             List<Long> seen = new ArrayList<>();
-            Runnable readId = () -> seen.add(application.number("SELECT LAST_INSERT_ID()"));
+            Runnable readId = () -> seen.add(application.number(lastId));
             UserTransaction transaction = com.arjuna.ats.jta.UserTransaction.userTransaction();
 
             transaction.begin();
@@ -54,6 +60,16 @@ class GeneratedIdTest {
             transaction.commit();
 
             assertThat(seen).hasSize(5).containsOnly(5000L);
+
+            seen.clear();
+            transaction.begin();
+            application.bean(Ledger.class).add("order whose keys have rows");
+            lock.key("order").run(readId::run);
+            line.runBatch(List.of("third", "fourth"), line::key, item -> readId.run());
+            readId.run();
+            transaction.commit();
+
+            assertThat(seen).hasSize(3).containsOnly(5001L);
         }
     }
 }

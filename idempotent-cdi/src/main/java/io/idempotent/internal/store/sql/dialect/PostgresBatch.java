@@ -58,7 +58,7 @@ final class PostgresBatch {
             FROM v, (SELECT {present} AS t) AS clock
             """
                     + "WHERE NOT EXISTS (SELECT 1 FROM v WHERE NOT "
-                    + PostgresClaim.tryLock("v.lock_number") + ")"
+                    + PostgresClaim.tryLockToInsert("v.lock_number") + ")"
                     + " ON CONFLICT (digest) DO NOTHING RETURNING digest");
 
     /**

@@ -97,7 +97,24 @@ final class PostgresDialect extends StandardDialect {
 
     @Override
     public String templateInCallers(Sql statement) {
-        return PostgresStatements.TEMPLATES_IN_CALLERS.getOrDefault(statement, template(statement));
+        boolean drawsId = statement.equals(PostgresClaim.INSERT) || statement.equals(PostgresBatch.CLAIM);
+        return drawsId
+                ? PostgresLastValue.keptAcross(template(statement))
+                : PostgresStatements.TEMPLATES_IN_CALLERS.getOrDefault(statement, template(statement));
+    }
+
+    /** Skips the result of a block that precedes the query, as in {@link PostgresLastValue}. */
+    @Override
+    public ResultSet executeQuery(PreparedStatement statement) throws SQLException {
+        if (!statement.execute() && !statement.getMoreResults()) {
+            throw new SQLException("The query has returned no result set");
+        }
+        return statement.getResultSet();
+    }
+
+    @Override
+    public boolean lacksSpareSequence(Connection connection, String sequence) throws SQLException {
+        return !PostgresLastValue.isUsable(connection, sequence);
     }
 
     @Override

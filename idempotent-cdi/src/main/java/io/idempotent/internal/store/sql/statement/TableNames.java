@@ -27,11 +27,11 @@ public record TableNames(TablePrefix prefix, Optional<String> schema, String quo
     private static final String RESERVATION = "idempotency_reservation";
 
     /**
-     * Matches the default names. Group 1 is a table or the clock function, which belong to a schema. Group 2 is the end
+     * Matches the default names. Group 1 is a table, sequence or function, which belong to a schema. Group 2 is the end
      * of a name that the database has generated for a CHECK constraint. Indexes and other constraints have no group.
      */
     private static final Pattern NAME =
-            Pattern.compile("\\b(?:(idempotency_(?:reservation|lease|series)|idempotent_clock)|" + RESERVATION
+            Pattern.compile("\\b(?:(idempotency_(?:reservation|lease|series|lastval)|idempotent_clock)|" + RESERVATION
                     + "(_[a-z]+_check)|(?:ix|pk|uk)_idem(?:_\\w+)?)\\b");
 
     /** Returns unqualified names with the given prefix. */
@@ -62,6 +62,11 @@ public record TableNames(TablePrefix prefix, Optional<String> schema, String quo
     /** Returns the name of the table of document numbers, with the prefix and without the schema. */
     public String series() {
         return prefixed("idempotency_series");
+    }
+
+    /** Returns the name of the sequence that restores PostgreSQL's {@code lastval()}, with the prefix and without the schema. */
+    public String spareSequence() {
+        return prefixed("idempotency_lastval");
     }
 
     /** Returns the names of all three tables, with the prefix and without the schema. */
@@ -96,6 +101,6 @@ public record TableNames(TablePrefix prefix, Optional<String> schema, String quo
 
     /** Returns the table names for the placeholders in statement templates. */
     public Map<String, String> placeholders() {
-        return Map.of("reservation", of(reservation()), "lease", of(lease()), "series", of(series()));
+        return Map.of("reservation", of(reservation()), "lease", of(lease()), "series", of(series()), "lastval", of(spareSequence()));
     }
 }
