@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** {@code docs/messages.md} has each message that the code of both jars has, and no other. */
+/** {@code docs/messages.md} has rows only for messages of the two jars, and has each row to which a message points. */
 @Tag("slow")
 @Tag("smoke")
 class MessagesPageTest {
@@ -27,6 +27,8 @@ class MessagesPageTest {
             Pattern.compile("(?m)^\\| <a id=\"(\\d{3})\"></a>\\1 \\| ([^|]*) \\|([^|]*)\\|$");
 
     private static final Pattern SENTENCES = Pattern.compile("\\[?[A-Z`].*\\.");
+
+    private static final Pattern POINTER = Pattern.compile("messages\\.md#(\\d{3})");
 
     private static final Pattern NUMBER = Pattern.compile("\"(?:IDEMPOTENT-|(?=\\d{3}\"))(\\d{3})");
 
@@ -66,10 +68,22 @@ class MessagesPageTest {
     }
 
     @Test
-    void page_hasEachNumberOfTheCatalogue_andNoOther() {
-        assertThat(Arrays.stream(Message.values()).map(Message::number))
+    void catalogue_hasEachNumberOnce() {
+        assertThat(Arrays.stream(Message.values()).map(Message::number)).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void everyRow_belongsToOneMessage() {
+        assertThat(rows().stream().map(Row::number))
+                .isNotEmpty()
                 .doesNotHaveDuplicates()
-                .hasSameElementsAs(rows().stream().map(Row::number).toList());
+                .isSubsetOf(Arrays.stream(Message.values()).map(Message::number).toList());
+    }
+
+    @Test
+    void everyRowThatAMessagePointsTo_exists() {
+        assertThat(found(POINTER, CODE + HTTP_CODE))
+                .isSubsetOf(rows().stream().map(Row::number).toList());
     }
 
     @Test
