@@ -108,18 +108,27 @@ class RunbooksTest {
         return page.substring(start, page.indexOf("\n##", start));
     }
 
-    /** Runs a section's statements for this database in one session, and returns the keys that its queries list. */
+    /** Runs a section's statements, and returns the keys that its queries list. */
     private List<String> follow(String heading, Map<String, Object> values) throws Exception {
-        String otherDatabase = database == TestDatabase.MARIADB ? "-- PostgreSQL" : "-- MariaDB";
         List<String> statements = BLOCK.matcher(readSection(heading))
                 .results()
                 .map(block -> block.group(1).strip())
-                .filter(block -> !block.startsWith(otherDatabase))
                 .flatMap(Pattern.compile(";")::splitAsStream)
                 .map(sql -> Pattern.compile(":(\\w+)")
                         .matcher(sql)
                         .replaceAll(name -> String.valueOf(values.get(name.group(1)))))
                 .toList();
+        return runInOneSession(statements);
+    }
+
+    private void raiseIds() throws Exception {
+        String name = database == TestDatabase.MARIADB ? "raise-ids-mariadb.sql" : "raise-ids-postgresql.sql";
+        assertThat(readSection(RESTORE)).contains(name);
+        String script = Page.source("docs/examples/cookbook/src/main/sql/" + name);
+        runInOneSession(Pattern.compile(";").splitAsStream(script.strip()).toList());
+    }
+
+    private static List<String> runInOneSession(List<String> statements) throws Exception {
         List<String> keys = new ArrayList<>();
         try (Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement()) {
@@ -188,7 +197,8 @@ class RunbooksTest {
         assertThat(shop.price("ann")).isEqualTo(personal);
 
         restore();
-        follow(RESTORE, Map.of("series", "'invoice'", "now_millis", System.currentTimeMillis()));
+        follow(RESTORE, Map.of("series", "'invoice'"));
+        raiseIds();
         repeatErasures(log);
 
         assertThat(numbers.next("invoice")).isGreaterThan(lostNumber);

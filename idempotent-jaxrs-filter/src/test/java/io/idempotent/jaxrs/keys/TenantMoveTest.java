@@ -147,6 +147,8 @@ class TenantMoveTest {
                 .orElseThrow();
         settings.put("idempotent.http.token.keys", run("OLD", secret));
         run("NEW", Page.source("idempotent-cdi/src/main/resources/io/idempotent/sql/postgresql/schema.sql"));
+        variables.put("TENANT", "north");
+        runShell(Page.source("docs/examples/cookbook/src/main/sql/copy-tenant.sh"));
         runShell(runbook);
         settings.put("shop.north", variables.get("NEW"));
 
@@ -179,10 +181,10 @@ class TenantMoveTest {
         return body;
     }
 
-    /** Runs the runbook's commands through JDBC, because the tests' PostgreSQL comes without {@code psql}. */
-    private void runShell(String runbook) throws Exception {
+    /** Runs a text's commands through JDBC, because the tests' PostgreSQL comes without {@code psql}. */
+    private void runShell(String text) throws Exception {
         StringWriter pipe = new StringWriter();
-        for (MatchResult command : COMMAND.matcher(runbook).results().toList()) {
+        for (MatchResult command : COMMAND.matcher(text).results().toList()) {
             if (command.group(4) != null) {
                 variables.put(command.group(4), command.group(5));
                 continue;

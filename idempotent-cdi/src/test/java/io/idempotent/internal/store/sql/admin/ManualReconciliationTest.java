@@ -3,17 +3,17 @@
 package io.idempotent.internal.store.sql.admin;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 import io.idempotent.Recovery;
@@ -30,13 +30,14 @@ import io.idempotent.spi.Owner;
 import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
 import io.idempotent.testing.OnDatabases;
+import io.idempotent.testing.Page;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Runs the statements that {@code docs/operations/runbooks.md} gives to people. */
+/** Runs the statements that {@code docs/operations/runbooks.md} and its scripts give to people. */
 @OnDatabases
 class ManualReconciliationTest extends AbstractSqlTest {
     private static final String OPERATION = "by hand";
@@ -46,6 +47,7 @@ class ManualReconciliationTest extends AbstractSqlTest {
     private static final Bytes NO_RESULT = Bytes.of(new byte[] {1, 4});
 
     private static final Pattern BLOCK = Pattern.compile("```sql\\n(.*?)```", Pattern.DOTALL);
+    private static final Pattern SCRIPT = Pattern.compile("]\\(([^)]+\\.sql)\\)");
     private static final Pattern COMMENT = Pattern.compile("--.*\\n");
     private static final Pattern NAME = Pattern.compile(":(\\w+)");
 
@@ -53,12 +55,15 @@ class ManualReconciliationTest extends AbstractSqlTest {
 
     private static List<String> statements() {
         try {
-            String page =
-                    Files.readString(Path.of(System.getProperty("basedir", "."), "../docs/operations/runbooks.md"));
+            String page = Page.source("docs/operations/runbooks.md");
             String section = page.substring(page.indexOf("## Settling by hand"), page.indexOf("## A job hangs"));
-            return BLOCK.matcher(section)
-                    .results()
-                    .map(block -> COMMENT.matcher(block.group(1)).replaceAll(""))
+            List<String> blocks = new ArrayList<>();
+            BLOCK.matcher(section).results().forEach(block -> blocks.add(block.group(1)));
+            for (MatchResult link : SCRIPT.matcher(section).results().toList()) {
+                blocks.add(Page.source("docs/operations/" + link.group(1)));
+            }
+            return blocks.stream()
+                    .map(block -> COMMENT.matcher(block).replaceAll(""))
                     .flatMap(block -> List.of(block.split(";")).stream())
                     .map(String::strip)
                     .filter(statement -> !statement.isEmpty())
