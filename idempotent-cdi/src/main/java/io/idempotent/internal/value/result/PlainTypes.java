@@ -21,7 +21,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Currency;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -142,11 +144,15 @@ final class PlainTypes {
         if (raw == List.class) {
             return place(first).map(element -> new PlainValue.Elements(element, ArrayList::new));
         }
+        // JSON-B gives a constructor or setter its sets and maps in the order of their hash codes.
+        boolean losesOrder = !enclosing.isEmpty();
         if (raw == Set.class) {
-            return place(first).map(element -> new PlainValue.Elements(element, LinkedHashSet::new));
+            return place(first)
+                    .map(element -> new PlainValue.Elements(element, losesOrder ? HashSet::new : LinkedHashSet::new));
         }
         if (raw == Map.class && first == String.class) {
-            return place(generic.getActualTypeArguments()[1]).map(PlainValue.Entries::new);
+            return place(generic.getActualTypeArguments()[1])
+                    .map(entry -> new PlainValue.Entries(entry, losesOrder ? HashMap::new : LinkedHashMap::new));
         }
         return raw == Optional.class ? place(first).map(PlainValue.Maybe::new) : Optional.empty();
     }

@@ -7,12 +7,13 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -140,6 +141,9 @@ sealed interface PlainValue {
             Collection<?> originals = (Collection<?>) original;
             Collection<?> copies = (Collection<?>) copy;
             boolean isSame = JdkClasses.contains(copy.getClass()) && originals.size() == copies.size();
+            if (isSame && copy instanceof Set && element.type instanceof Single) {
+                return new HashSet<>(originals).equals(new HashSet<>(copies));
+            }
             Iterator<?> nextCopy = copies.iterator();
             for (Iterator<?> next = originals.iterator(); isSame && next.hasNext(); ) {
                 isSame = element.isSame(next.next(), nextCopy.next());
@@ -148,14 +152,14 @@ sealed interface PlainValue {
         }
     }
 
-    /** A map whose keys are strings. */
-    record Entries(Place entry) implements PlainValue {
+    /** A map whose keys are strings, which is copied into the map that {@code empty} creates. */
+    record Entries(Place entry, Supplier<Map<Object, @Nullable Object>> empty) implements PlainValue {
         @Override
         public Object copy(Object value, boolean hasPassed) throws ReflectiveOperationException {
             if (!(value instanceof Map<?, ?> entries) || !JdkClasses.contains(value.getClass())) {
                 return UNKNOWN;
             }
-            Map<Object, @Nullable Object> copies = new LinkedHashMap<>();
+            Map<Object, @Nullable Object> copies = empty.get();
             for (Map.Entry<?, ?> each : entries.entrySet()) {
                 Object copy = entry.copy(each.getValue(), hasPassed);
                 if (copy == UNKNOWN || !(each.getKey() instanceof String)) {

@@ -11,11 +11,13 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -44,6 +46,19 @@ public class PlainValuesTest {
     public record Escaping(List<String> names) {
         public Escaping {
             names = names.stream().map(name -> name.replace("&", "&amp;")).toList();
+        }
+    }
+
+    /** Its constructor depends on the order of a set, which JSON-B does not restore. */
+    public record Route(Set<String> stops, String label) {
+        public Route {
+            label = String.join("-", stops);
+        }
+    }
+
+    public record Ranking(Map<String, Integer> points, String winner) {
+        public Ranking {
+            winner = points.keySet().iterator().next();
         }
     }
 
@@ -112,6 +127,10 @@ public class PlainValuesTest {
                 arguments(good, new Order(List.of(), Map.of(), Set.of(), null)),
                 arguments(new Escaping(List.of("a")), new Escaping(List.of("a&b"))),
                 arguments(new Rounded(new BigDecimal("1.5")), new Rounded(new BigDecimal("1.55"))),
+                arguments(new Route(Set.of("a"), ""), new Route(new LinkedHashSet<>(List.of("b", "a")), "")),
+                arguments(
+                        new Ranking(Map.of("a", 1), ""),
+                        new Ranking(new TreeMap<>(Map.of("a", 1, "b", 2)).descendingMap(), "")),
                 arguments(new Masked("none"), new Masked("4711")),
                 arguments(ann, person("Bob", 2)),
                 arguments(ann, person(null, 2)),
