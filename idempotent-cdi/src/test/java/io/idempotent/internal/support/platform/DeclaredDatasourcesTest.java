@@ -94,7 +94,7 @@ class DeclaredDatasourcesTest {
         Files.writeString(Files.createDirectory(root.resolve("META-INF")).resolve("persistence.xml"), """
                 <persistence>
                   <persistence-unit name="a"><jta-data-source>jdbc/orders</jta-data-source></persistence-unit>
-                  <persistence-unit name="b"><non-jta-data-source>jdbc/ids</non-jta-data-source></persistence-unit>
+                  <persistence-unit name="b"/>
                   <persistence-unit name="c" transaction-type="RESOURCE_LOCAL">
                     <non-jta-data-source>jdbc/local</non-jta-data-source>
                   </persistence-unit>
@@ -108,6 +108,20 @@ class DeclaredDatasourcesTest {
                             new InJndi("jdbc/orders"),
                             new InJndi(PersistenceUnits.DEFAULT_DATASOURCE),
                             new OfOtherUnit());
+        }
+    }
+
+    @Test
+    void unitWithOnlyANonJtaDatasource_doesNotDeclareTheDefault(@TempDir Path root) throws IOException {
+        Files.writeString(Files.createDirectory(root.resolve("META-INF")).resolve("persistence.xml"), """
+                <persistence>
+                  <persistence-unit name="a"><non-jta-data-source>jdbc/orders</non-jta-data-source></persistence-unit>
+                </persistence>""");
+
+        try (URLClassLoader module = new URLClassLoader(new URL[] {root.toUri().toURL()}, null)) {
+            assertThat(list(List.of(), List.of(module)))
+                    .filteredOn(declaration -> !(declaration instanceof OfBean))
+                    .containsExactly(new OfOtherUnit());
         }
     }
 }
