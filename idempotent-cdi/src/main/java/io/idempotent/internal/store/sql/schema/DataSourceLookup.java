@@ -16,16 +16,18 @@ public final class DataSourceLookup {
 
     /**
      * Looks up a datasource by a JNDI name or the {@code @Named} value of a bean. The name {@code default} selects the
-     * only DataSource bean.
+     * only DataSource bean. A name that could be either is looked up in JNDI if no bean has it.
      */
     static Optional<DataSource> find(ServerLookup server, String name) {
         if (isJndiName(name)) {
             return server.jndi(DataSource.class, name);
         }
-        return name.equals("default") ? server.bean(DataSource.class) : server.bean(DataSource.class, name);
+        return name.equals("default")
+                ? server.bean(DataSource.class)
+                : server.bean(DataSource.class, name).or(() -> server.jndi(DataSource.class, name));
     }
 
-    /** Returns whether a name belongs to a JNDI resource, and not to a bean. */
+    /** Returns whether a name can belong only to a JNDI resource, and not to a bean. */
     public static boolean isJndiName(String name) {
         return name.startsWith("java:") || name.contains("/");
     }
