@@ -143,8 +143,9 @@ public class PlainValuesTest {
     void verdict_doesNotDependOnEarlierResults(Object good, Object later) {
         RoundTripCheck experienced = new RoundTripCheck(CODEC, good.getClass());
         experienced.check(good);
+        RoundTripCheck fresh = new RoundTripCheck(new JsonbResultCodec(), good.getClass());
 
-        assertThat(verdict(experienced, later)).isEqualTo(verdict(new RoundTripCheck(CODEC, good.getClass()), later));
+        assertThat(verdict(experienced, later)).isEqualTo(verdict(fresh, later));
     }
 
     private static String verdict(RoundTripCheck check, Object result) {
@@ -197,6 +198,22 @@ public class PlainValuesTest {
 
             assertThat(check.read(check.write(result), rows)).isEqualTo(result);
         }
+    }
+
+    @Test
+    void codec_analyzesATypeOnlyOnce() {
+        Order order = order(List.of(new Line("a", BigDecimal.ONE)), 1.5);
+        RoundTripCheck check = new RoundTripCheck(CODEC, Order.class);
+        long checking = Allocations.of(() -> check.check(order));
+
+        assertThat(Allocations.of(() -> CODEC.write(order, Order.class))).isLessThan(2 * checking);
+    }
+
+    @Test
+    void bytes_areReadDespiteEscapes() {
+        byte[] escaped = "\"\\/\\/79BA\\u003d\\u003d\"".getBytes(StandardCharsets.UTF_8);
+
+        assertThat(CODEC.read(escaped, byte[].class)).isEqualTo(new byte[] {-1, -2, -3, 4});
     }
 
     static Stream<Arguments> plainResults() {
