@@ -90,6 +90,7 @@ final class CorsPart implements Part {
         }
         ratios.publish(
                 setting.report(),
+                Page.INTERNALS,
                 "First requests behind a CORS filter, compared with a repeatable one, with " + Selection.callers()
                         + " callers");
     }

@@ -31,7 +31,7 @@ final class CostsPart implements Part {
         }
         String title = "The cost of a call, as a multiple of its hand-written equivalent";
         if (includesHttp) {
-            grid.publish(setting.report(), title);
+            grid.publish(setting.report(), Page.INTERNALS, title);
         } else {
             grid.report(setting.report(), title);
         }

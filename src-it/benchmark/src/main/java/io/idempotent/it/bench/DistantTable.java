@@ -26,6 +26,6 @@ record DistantTable(HttpRivals rivals) {
             rates.forEach((name, rate) -> grid.add(name, "throughput, to the inbox, with " + load, rate.over(inbox)));
             setting.report().text("Requests per second of the distant inbox with " + load + ": " + inbox.text());
         }
-        grid.publish(setting.report(), TITLE);
+        grid.publish(setting.report(), Page.INTERNALS, TITLE);
     }
 }

@@ -23,7 +23,7 @@ final class FrontPart implements Part {
                 measure(setting, server, Map.of("idempotent.redis.address", redis.address()), ratios);
             }
         }
-        ratios.publish(setting.report(), "Redis in front, compared with the database alone");
+        ratios.publish(setting.report(), Page.INTERNALS, "Redis in front, compared with the database alone");
     }
 
     private static void measure(Setting setting, DatabaseUnderTest server, Map<String, String> redis, Grid ratios)

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Measures the rivals that send the same order, and reports them as one table. */
-record HttpTable(String title, HttpRivals rivals) {
+record HttpTable(Page page, String title, HttpRivals rivals) {
     static final String PLAIN = "no annotation";
     static final String INBOX = "hand-written inbox";
     static final int CALLERS = 32;
@@ -40,7 +40,7 @@ record HttpTable(String title, HttpRivals rivals) {
             }
             grid.add(name, "added ms for one caller", addedMillis(quiet.get(name), quiet.get(PLAIN)));
         }
-        grid.publish(setting.report(), title);
+        grid.publish(setting.report(), page, title);
         setting.report()
                 .text("Requests per second with " + PLAIN + ": "
                         + busy.get(PLAIN).text() + ", and for one caller "
