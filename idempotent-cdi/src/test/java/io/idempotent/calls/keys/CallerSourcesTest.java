@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.calls.keys;
+
+import java.lang.reflect.Proxy;
+import java.security.Principal;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.control.RequestContextController;
+
+import io.idempotent.Refusal;
+import io.idempotent.internal.bridge.RequestSender;
+import io.idempotent.internal.cdi.HttpBridge;
+import io.idempotent.spi.PrincipalResolver;
+import io.idempotent.testing.Application;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.eclipse.microprofile.jwt.JsonWebToken;
+import org.junit.jupiter.api.Test;
+
+import static io.idempotent.testkit.Callers.asUser;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** Two callers stay apart, whichever of an application's sources names them, and whichever server takes the request. */
+class CallerSourcesTest {
+    /** Names only the holders of API keys, and leaves other users to the server. */
+    @ApplicationScoped
+    public static class ApiKeys implements PrincipalResolver {
+        private final AtomicInteger questions = new AtomicInteger();
+        private volatile PrincipalResolver reply = Optional::empty;
+
+        @Override
+        public Optional<String> principal() {
+            questions.incrementAndGet();
+            return reply.principal();
+        }
+
+        void replyWith(PrincipalResolver next) {
+            reply = next;
+        }
+
+        int questions() {
+            return questions.get();
+        }
+    }
+
+    private record Sender(Optional<Principal> principal) implements RequestSender {
+        @Override
+        public Optional<String> credential() {
+            return Optional.empty();
+        }
+
+        @Override
+        public String describeRequest() {
+            return "";
+        }
+    }
+
+    @Test
+    void resolverWithoutAName_leavesRunAsToTheRequestsUser() throws Exception {
+        try (Application application = start(PerUserService.class, PrincipalTest.Server.class, ApiKeys.class)) {
+            PerUserService own = application.bean(PerUserService.class);
+            application.bean(PrincipalTest.Server.class).is("system");
+            asUser("ann", () -> own.own("1", "ann's"));
+
+            assertNotAllowed(() -> asUser("bob", () -> own.own("1", "bob's")));
+            assertThat(asUser("ann", () -> own.own("1", "again"))).isEqualTo("ann's");
+        }
+    }
+
+    @Test
+    void resolverWithoutAName_leavesNamesakesToTheirTokens() throws Exception {
+        try (Application application = start(PerUserService.class, ApiKeys.class)) {
+            Callable<String> call = () -> application.bean(PerUserService.class).own("1", "the first");
+            send(application, token("north", "1"), call);
+
+            assertNotAllowed(() -> send(application, token("south", "1"), call));
+            assertThat(send(application, token("north", "1"), call)).isEqualTo("the first");
+        }
+    }
+
+    @Test
+    void resolverWithAName_decidesAlone_andIsAskedOnce() throws Exception {
+        try (Application application = start(PerUserService.class, ApiKeys.class)) {
+            Callable<String> call = () -> application.bean(PerUserService.class).own("1", "the first");
+            ApiKeys resolver = application.bean(ApiKeys.class);
+            resolver.replyWith(() -> Optional.of("customer 7"));
+            send(application, token("north", "1"), call);
+
+            assertThat(resolver.questions()).isOne();
+            assertThat(send(application, token("south", "1"), call)).isEqualTo("the first");
+        }
+    }
+
+    private static Application start(Class<?>... beans) {
+        return Application.start(Map.of("idempotent.store", "memory"), beans);
+    }
+
+    /** Makes a call in a JAX-RS request, whose user may be null. */
+    private static String send(Application application, Principal user, Callable<String> call) throws Exception {
+        Sender sender = new Sender(Optional.ofNullable(user));
+        return inRequestScope(
+                application, () -> application.bean(HttpBridge.class).callAs(sender, call));
+    }
+
+    private static String inRequestScope(Application application, Callable<String> call) throws Exception {
+        RequestContextController scope = application.bean(RequestContextController.class);
+        scope.activate();
+        try {
+            return call.call();
+        } finally {
+            scope.deactivate();
+        }
+    }
+
+    /** Returns a token with the name Ann. */
+    private static JsonWebToken token(String issuer, String subject) {
+        Map<String, Object> claims = new HashMap<>(Map.of("getName", "ann", "getIssuer", issuer));
+        claims.put("getSubject", subject);
+        return stub(JsonWebToken.class, claims);
+    }
+
+    private static <T> T stub(Class<T> type, Map<String, Object> results) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, none) -> results.get(method.getName())));
+    }
+
+    private static void assertNotAllowed(ThrowingCallable call) {
+        assertThatThrownBy(call).hasFieldOrPropertyWithValue("refusal", Refusal.NOT_ALLOWED);
+    }
+}
