@@ -12,6 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.control.RequestContextController;
+import jakarta.enterprise.inject.Produces;
+import jakarta.servlet.http.HttpServletRequest;
 
 import io.idempotent.Refusal;
 import io.idempotent.internal.bridge.RequestSender;
@@ -94,6 +96,54 @@ class CallerSourcesTest {
 
             assertThat(resolver.questions()).isOne();
             assertThat(send(application, token("south", "1"), call)).isEqualTo("the first");
+        }
+    }
+
+    /** Provides the servlet request, which throws unless the thread serves one. */
+    @ApplicationScoped
+    public static class Servlets {
+        private volatile Principal user;
+
+        @Produces
+        HttpServletRequest request() {
+            if (user == null) {
+                throw new IllegalStateException("There is no request");
+            }
+            return stub(HttpServletRequest.class, Map.of("getMethod", "POST", "getUserPrincipal", user));
+        }
+
+        void serve(Principal sender) {
+            user = sender;
+        }
+    }
+
+    @Test
+    void servletsUser_comesBeforeRunAs() {
+        try (Application application = start(Expenses.class, PrincipalTest.Server.class, Servlets.class)) {
+            Expenses expenses = application.bean(Expenses.class);
+            Servlets servlets = application.bean(Servlets.class);
+            application.bean(PrincipalTest.Server.class).is("system");
+            servlets.serve(() -> "ann");
+            String first = expenses.submit("1");
+
+            servlets.serve(() -> "bob");
+            assertNotAllowed(() -> expenses.submit("1"));
+            servlets.serve(() -> "ann");
+            assertThat(expenses.submit("1")).isEqualTo(first);
+        }
+    }
+
+    /** The container's principal is a proxy, which does not show that it is a token. */
+    @Test
+    void servletsToken_tellsNamesakesApart() {
+        try (Application application = start(Expenses.class, PrincipalTest.Server.class, Servlets.class)) {
+            Expenses expenses = application.bean(Expenses.class);
+            application.bean(PrincipalTest.Server.class).is("ann");
+            application.bean(Servlets.class).serve(token("north", "1"));
+            expenses.submit("1");
+
+            application.bean(Servlets.class).serve(token("north", "2"));
+            assertNotAllowed(() -> expenses.submit("1"));
         }
     }
 

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.support.platform;
+
+import java.security.Principal;
+import java.util.Optional;
+
+import jakarta.enterprise.inject.spi.BeanContainer;
+
+/**
+ * Reads the HTTP request that the calling thread serves outside JAX-RS, as for a Faces page or a SOAP endpoint. CDI's
+ * bean for the request can be used only during one. The servlet API is optional, so it is loaded by its name.
+ *
+ * <p>Products: Servlet 6.0. Tests: {@code LoginsIT}, {@code CallerSourcesTest}.
+ */
+public final class ServerRequests {
+    private static final Optional<Class<?>> SERVLET = load("jakarta.servlet.http.HttpServletRequest");
+
+    private ServerRequests() {}
+
+    public static boolean isServing(BeanContainer container) {
+        return read(container, SERVLET, "getMethod").isPresent();
+    }
+
+    /** Returns the user of the servlet request, which {@code @RunAs} does not replace. */
+    public static Optional<Principal> findServletUser(BeanContainer container) {
+        return read(container, SERVLET, "getUserPrincipal").map(Principal.class::cast);
+    }
+
+    private static Optional<Object> read(BeanContainer container, Optional<Class<?>> type, String getter) {
+        if (type.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            Object request = container.createInstance().select(type.get()).get();
+            return Optional.ofNullable(type.get().getMethod(getter).invoke(request));
+        } catch (ReflectiveOperationException | RuntimeException noRequest) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Class<?>> load(String name) {
+        try {
+            return Optional.of(Class.forName(name, false, ServerRequests.class.getClassLoader()));
+        } catch (ClassNotFoundException absent) {
+            return Optional.empty();
+        }
+    }
+}
