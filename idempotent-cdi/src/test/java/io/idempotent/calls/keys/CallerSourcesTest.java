@@ -20,6 +20,7 @@ import io.idempotent.internal.bridge.RequestSender;
 import io.idempotent.internal.cdi.HttpBridge;
 import io.idempotent.spi.PrincipalResolver;
 import io.idempotent.testing.Application;
+import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.eclipse.microprofile.jwt.JsonWebToken;
 import org.junit.jupiter.api.Test;
@@ -144,6 +145,23 @@ class CallerSourcesTest {
 
             application.bean(Servlets.class).serve(token("north", "2"));
             assertNotAllowed(() -> expenses.submit("1"));
+        }
+    }
+
+    @Test
+    void guestOfQuarkus_isNoJob_alsoWithoutTheHttpModule() throws Exception {
+        try (Application application = start(Expenses.class, PrincipalTest.Server.class, CurrentVertxRequest.class)) {
+            Callable<String> submit = () -> application.bean(Expenses.class).submit("1");
+            application.bean(PrincipalTest.Server.class).is("ann");
+            String first = submit.call();
+            application.bean(PrincipalTest.Server.class).is("");
+
+            assertNotAllowed(() -> inRequestScope(application, () -> {
+                application.bean(CurrentVertxRequest.class).setCurrent("a request");
+                return submit.call();
+            }));
+            assertThat(inRequestScope(application, submit)).as("a job").isEqualTo(first);
+            assertThat(submit.call()).as("a job without a request scope").isEqualTo(first);
         }
     }
 

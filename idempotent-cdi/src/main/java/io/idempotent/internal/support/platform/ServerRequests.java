@@ -9,17 +9,20 @@ import jakarta.enterprise.inject.spi.BeanContainer;
 
 /**
  * Reads the HTTP request that the calling thread serves outside JAX-RS, as for a Faces page or a SOAP endpoint. CDI's
- * bean for the request can be used only during one. The servlet API is optional, so it is loaded by its name.
+ * bean for the request can be used only during one. Quarkus serves routes, GraphQL and REST without servlets, and has a
+ * bean of its own. Both types are optional, so they are loaded by their names.
  *
- * <p>Products: Servlet 6.0. Tests: {@code LoginsIT}, {@code CallerSourcesTest}.
+ * <p>Products: Servlet 6.0, Quarkus 3.33. Tests: {@code LoginsIT}, {@code CallerSourcesTest}.
  */
 public final class ServerRequests {
     private static final Optional<Class<?>> SERVLET = load("jakarta.servlet.http.HttpServletRequest");
+    private static final Optional<Class<?>> QUARKUS = load("io.quarkus.vertx.http.runtime.CurrentVertxRequest");
 
     private ServerRequests() {}
 
     public static boolean isServing(BeanContainer container) {
-        return read(container, SERVLET, "getMethod").isPresent();
+        return read(container, SERVLET, "getMethod").isPresent()
+                || read(container, QUARKUS, "getCurrent").isPresent();
     }
 
     /** Returns the user of the servlet request, which {@code @RunAs} does not replace. */
