@@ -13,7 +13,8 @@ import io.idempotent.Idempotent;
  * container's {@code java.security.Principal} is used.
  *
  * <p>The resolver is asked before each call that can store a result, also in a job and in the caller's transaction.
- * If it throws, a call that needs the caller for its key fails, and any other call goes on without its name.
+ * If it throws, a call that needs the caller for its key fails, and any other call goes on without its name. In a
+ * request, a user whom the resolver names later does not get that call's result.
  */
 public interface PrincipalResolver {
 

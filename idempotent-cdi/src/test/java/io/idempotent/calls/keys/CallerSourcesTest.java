@@ -165,6 +165,39 @@ class CallerSourcesTest {
         }
     }
 
+    @Test
+    void resultOfARequest_whoseResolverFails_doesNotGoToAnyone() throws Exception {
+        try (Application application = start(Expenses.class, ApiKeys.class)) {
+            Callable<String> submit = () -> application.bean(Expenses.class).submit("1");
+            ApiKeys resolver = application.bean(ApiKeys.class);
+            resolver.replyWith(CallerSourcesTest::fail);
+            String first = send(application, null, submit);
+
+            assertThat(send(application, null, submit)).as("a retry").isEqualTo(first);
+            assertThat(submit.call()).as("a job").isEqualTo(first);
+            resolver.replyWith(() -> Optional.of("bob"));
+            assertNotAllowed(() -> send(application, null, submit));
+            resolver.replyWith(Optional::empty);
+            assertNotAllowed(() -> send(application, null, submit));
+        }
+    }
+
+    @Test
+    void resultOfAJob_whoseResolverFails_goesToAnyone() throws Exception {
+        try (Application application = start(Expenses.class, ApiKeys.class)) {
+            Callable<String> submit = () -> application.bean(Expenses.class).submit("1");
+            application.bean(ApiKeys.class).replyWith(CallerSourcesTest::fail);
+            String first = submit.call();
+
+            application.bean(ApiKeys.class).replyWith(() -> Optional.of("bob"));
+            assertThat(send(application, null, submit)).isEqualTo(first);
+        }
+    }
+
+    private static Optional<String> fail() {
+        throw new IllegalStateException("The directory of API keys is down");
+    }
+
     private static Application start(Class<?>... beans) {
         return Application.start(Map.of("idempotent.store", "memory"), beans);
     }
