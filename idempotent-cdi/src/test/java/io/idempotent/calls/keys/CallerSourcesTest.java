@@ -198,6 +198,17 @@ class CallerSourcesTest {
         throw new IllegalStateException("The directory of API keys is down");
     }
 
+    @Test
+    void tokensWithoutASubject_areToldApartByTheirIssuers() throws Exception {
+        try (Application application = start(Expenses.class)) {
+            Callable<String> submit = () -> application.bean(Expenses.class).submit("1");
+            String first = send(application, token("north", null), submit);
+
+            assertNotAllowed(() -> send(application, token("south", null), submit));
+            assertThat(send(application, token("north", null), submit)).isEqualTo(first);
+        }
+    }
+
     private static Application start(Class<?>... beans) {
         return Application.start(Map.of("idempotent.store", "memory"), beans);
     }
