@@ -81,11 +81,20 @@ public final class Callers {
     }
 
     private static void requireResolverToAgree(Optional<String> user) {
-        Instance<PrincipalResolver> resolver = CDI.current().select(PrincipalResolver.class);
-        Optional<String> resolved = resolver.isResolvable() ? resolver.get().principal() : Optional.empty();
+        Optional<String> resolved = askResolver();
         if (resolved.isPresent() && !resolved.equals(user)) {
             throw new UntestableCallError(
                     "your PrincipalResolver names another caller. Let it return this one, or nobody.");
+        }
+    }
+
+    /** A resolver may throw in a test, which has no real request. The call then goes on without its name. */
+    private static Optional<String> askResolver() {
+        Instance<PrincipalResolver> resolver = CDI.current().select(PrincipalResolver.class);
+        try {
+            return resolver.isResolvable() ? resolver.get().principal() : Optional.empty();
+        } catch (RuntimeException noUser) {
+            return Optional.empty();
         }
     }
 }

@@ -25,6 +25,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.eclipse.microprofile.jwt.JsonWebToken;
 import org.junit.jupiter.api.Test;
 
+import static io.idempotent.testkit.Callers.asGuest;
 import static io.idempotent.testkit.Callers.asUser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -206,6 +207,17 @@ class CallerSourcesTest {
 
             assertNotAllowed(() -> send(application, token("south", null), submit));
             assertThat(send(application, token("north", null), submit)).isEqualTo(first);
+        }
+    }
+
+    @Test
+    void testKit_toleratesAResolverThatThrows_asACallDoes() throws Exception {
+        try (Application application = start(Expenses.class, ApiKeys.class)) {
+            Callable<String> submit = () -> application.bean(Expenses.class).submit("1");
+            application.bean(ApiKeys.class).replyWith(CallerSourcesTest::fail);
+            asUser("ann", submit);
+
+            assertNotAllowed(() -> asGuest(submit));
         }
     }
 
