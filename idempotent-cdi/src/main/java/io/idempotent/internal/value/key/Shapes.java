@@ -21,6 +21,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.support.types.JdkClasses;
@@ -75,6 +76,29 @@ public final class Shapes {
      */
     public static List<String> ofDigest(KeyTemplate template) {
         return template.keyParts().stream().map(Shapes::inDigest).toList();
+    }
+
+    /** Returns the same as {@link #ofDigest}, with a record replaced by its components, as it is in the digest. */
+    public static List<String> ofValues(KeyTemplate template) {
+        return template.keyParts().stream()
+                .flatMap(part -> spread(part, List.of()))
+                .map(Shapes::inDigest)
+                .toList();
+    }
+
+    private static Stream<Part> spread(Part part, List<Class<?>> enclosing) {
+        if (!(part instanceof Argument argument) || argument.options().isContent()) {
+            return Stream.of(part);
+        }
+        Type type = ValueObjects.unwrapType(argument.type());
+        Class<?> raw = DeclaredTypes.raw(type);
+        if (!ValueObjects.isComposite(raw, raw) || enclosing.contains(raw)) {
+            return Stream.of(part);
+        }
+        List<Class<?>> inside =
+                Stream.concat(enclosing.stream(), Stream.<Class<?>>of(raw)).toList();
+        return PayloadClasses.types(type).entrySet().stream()
+                .flatMap(each -> spread(argument.component(each.getKey(), each.getValue()), inside));
     }
 
     private static String inDigest(Part part) {

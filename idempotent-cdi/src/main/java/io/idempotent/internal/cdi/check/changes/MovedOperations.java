@@ -16,6 +16,7 @@ import io.idempotent.internal.store.datasource.Datasource;
 import io.idempotent.internal.store.datasource.Datasources;
 import io.idempotent.internal.store.sql.SqlStore;
 import io.idempotent.internal.store.sql.admin.SqlAdmin;
+import io.idempotent.internal.store.sql.admin.SqlKeyShapes.Shape;
 import io.idempotent.internal.store.sql.admin.SqlOperationNames;
 import io.idempotent.internal.support.settings.Findings;
 import io.idempotent.internal.support.settings.Message;
@@ -69,10 +70,10 @@ public final class MovedOperations {
         List<DeployedOperation> here =
                 methods.stream().filter(each -> runsIn(each.name(), datasource)).toList();
         ChangedKeys.check(admin.keyShapes(), here, hasTenants, findings);
-        SortedMap<String, String> elsewhere = new TreeMap<>();
+        SortedMap<String, Shape> elsewhere = new TreeMap<>();
         methods.stream()
                 .filter(each -> runsOutside(each.name(), datasource))
-                .forEach(each -> elsewhere.put(each.name(), ELSEWHERE));
+                .forEach(each -> elsewhere.put(each.name(), new Shape(ELSEWHERE, ELSEWHERE)));
         List<String> moved =
                 admin.keyShapes().replace(elsewhere, name -> findings.isSuppressed(problem(name, datasource)));
         findings.reject(moved.stream().map(name -> problem(name, datasource)).toList());
