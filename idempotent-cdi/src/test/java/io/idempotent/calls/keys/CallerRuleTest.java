@@ -181,7 +181,7 @@ class CallerRuleTest {
             assertThat(log.warnings())
                     .singleElement()
                     .asString()
-                    .contains("IDEMPOTENT-886", "shared = true", "includePrincipal = true")
+                    .contains("IDEMPOTENT-886", "shared = true", "includePrincipal = true", ":380")
                     .doesNotContain("annabel", "bobby", "E-4711");
             assertThat(deployed.application().text("SELECT UTF8TOSTRING(result) FROM idempotency_reservation"))
                     .contains("receipt")
