@@ -165,7 +165,7 @@ class HeaderKeyTest extends AbstractHttpTest {
     private static void assertThatAnonymous(HttpResponse<byte[]> answer) {
         assertThat(answer.statusCode()).isEqualTo(401);
         assertThat(problem(answer)).isEqualTo("anonymous");
-        assertThat(text(answer)).contains("idempotent.http.allow-anonymous");
+        assertThat(text(answer)).contains("anonymous = ALLOW", "idempotent.http.allow-anonymous");
         assertThat(answer.headers().firstValue("WWW-Authenticate")).isPresent();
     }
 
