@@ -27,6 +27,9 @@ public final class Credentials implements RequestSender {
     private static final String CLIENT_CERTIFICATES = "jakarta.servlet.request.X509Certificate";
     private static final String BASIC = "Basic ";
 
+    /** From this length on, a password is too long to guess, and can be the API key of one of many callers. */
+    private static final int SHORTEST_API_KEY = 20;
+
     private final ContainerRequestContext request;
     private final Sender sender;
     private final RequestKey key;
@@ -66,11 +69,11 @@ public final class Credentials implements RequestSender {
                 .map(lines -> String.join(",", lines))
                 .or(() -> Optional.ofNullable(request.getHeaderString(HttpHeaders.AUTHORIZATION)))
                 .filter(header -> !header.isBlank())
-                .map(Credentials::withoutPassword);
+                .map(Credentials::withoutShortPassword);
     }
 
-    /** A hash of the credential is stored, and the hash of a password could be tested against guesses. */
-    private static String withoutPassword(String header) {
+    /** A hash of the credential is stored, and the hash of a short password could be tested against guesses. */
+    private static String withoutShortPassword(String header) {
         if (!header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
             return header;
         }
@@ -78,8 +81,10 @@ public final class Credentials implements RequestSender {
             byte[] decoded =
                     Base64.getDecoder().decode(header.substring(BASIC.length()).strip());
             String login = new String(decoded, StandardCharsets.ISO_8859_1);
-            // An API key can be sent as the password of an empty user, and is then all that names the caller.
-            return login.indexOf(':') > 0 ? BASIC + login.substring(0, login.indexOf(':')) : header;
+            int colon = login.indexOf(':');
+            // An API key can be sent as the password of an empty or fixed user, and is then all that names the caller.
+            boolean mayBeApiKey = colon <= 0 || login.length() - colon > SHORTEST_API_KEY;
+            return mayBeApiKey ? header : BASIC + login.substring(0, colon);
         } catch (IllegalArgumentException noBase64) {
             return header;
         }

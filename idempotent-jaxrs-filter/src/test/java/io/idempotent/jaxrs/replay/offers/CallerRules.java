@@ -93,6 +93,16 @@ interface CallerRules {
         assertOnlyFor(basic(":key1"), new Offer(Behind.NONE, Endpoint.PRIVATE), WITH_COST, basic(":key2"));
     }
 
+    @Test
+    default void apiKeysAsThePasswordsOfOneUser_areKeptApart_butAShortPasswordIsNotCompared() {
+        Offer offer = new Offer(Behind.NONE, Endpoint.PRIVATE);
+        assertOnlyFor(basic("api:" + "1".repeat(20)), offer, WITH_COST, basic("api:" + "2".repeat(20)));
+
+        Offer ofAnn = new Offer(Behind.NONE, Endpoint.PRIVATE);
+        ofAnn.to(basic("ann:" + "1".repeat(19)));
+        assertThat(ofAnn.to(basic("ann:" + "2".repeat(19)))).isEqualTo(WITH_COST);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {TestLogin.NAMELESS, TestLogin.UNREADABLE})
     default void usersWithoutAName_areKeptApart(String name) {
