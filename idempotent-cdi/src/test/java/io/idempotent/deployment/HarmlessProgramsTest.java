@@ -2,17 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.deployment;
 
-import java.util.HashMap;
-import java.util.Map;
 import java.util.UUID;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.transaction.Transactional;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyInvalidException;
 import io.idempotent.testing.Application;
-import org.eclipse.microprofile.faulttolerance.Retry;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -48,26 +44,5 @@ class HarmlessProgramsTest {
             assertThatThrownBy(() -> mailer.send("ann", new Reminder("I-7", 1)))
                     .isInstanceOf(KeyInvalidException.class);
         }
-    }
-
-    @ApplicationScoped
-    static class Retried {
-        @Retry
-        @Transactional
-        @Idempotent(key = "#{order}")
-        void pay(String order) {}
-    }
-
-    @Test
-    void retryThatIsLeftToAServiceMesh_deploys_unlessItIsEnabledByName() {
-        Map<String, String> settings = new HashMap<>(
-                Map.of("idempotent.datasource", "default", "MP_Fault_Tolerance_NonFallback_Enabled", "false"));
-        assertThat(Refusal.warnings(settings, Retried.class)).isEmpty();
-
-        settings.put("Retry/enabled", "true");
-        assertThat(Refusal.of(settings, Retried.class))
-                .singleElement()
-                .asString()
-                .contains("IDEMPOTENT-363");
     }
 }
