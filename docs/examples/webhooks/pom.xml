@@ -46,7 +46,7 @@
     <dependency>
       <groupId>com.stripe</groupId>
       <artifactId>stripe-java</artifactId>
-      <version>33.2.0</version>
+      <version>33.3.0</version>
     </dependency>
     <!-- db-scheduler logs failed work through these two. -->
     <dependency>
@@ -88,7 +88,7 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <version>5.13.4</version>
+      <version>5.14.5</version>
       <scope>test</scope>
     </dependency>
     <dependency>
