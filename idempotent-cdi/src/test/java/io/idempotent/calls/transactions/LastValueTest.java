@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.transactions;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -22,6 +20,8 @@ import io.idempotent.testing.LogBook;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** The sequence with which a claim on PostgreSQL restores {@code lastval()}. {@link GeneratedIdTest} has the usual case. */
 @Tag("slow")
@@ -131,8 +131,8 @@ class LastValueTest {
     private static Application start(String url, String schemaMode) {
         return Application.start(
                 TestDatabase.POSTGRESQL,
- JtaServer.pool(url, 4),
- Map.of("idempotent.datasource", "default", "idempotent.schema", schemaMode));
+                JtaServer.pool(url, 4),
+                Map.of("idempotent.datasource", "default", "idempotent.schema", schemaMode));
     }
 
     /** Draws an order's id, makes a call with the key, and returns what the caller then takes for that id. */

@@ -101,6 +101,14 @@ public record TableNames(TablePrefix prefix, Optional<String> schema, String quo
 
     /** Returns the table names for the placeholders in statement templates. */
     public Map<String, String> placeholders() {
-        return Map.of("reservation", of(reservation()), "lease", of(lease()), "series", of(series()), "lastval", of(spareSequence()));
+        return Map.of(
+                "reservation",
+                of(reservation()),
+                "lease",
+                of(lease()),
+                "series",
+                of(series()),
+                "lastval",
+                of(spareSequence()));
     }
 }
