@@ -64,7 +64,7 @@ public record TableNames(TablePrefix prefix, Optional<String> schema, String quo
         return prefixed("idempotency_series");
     }
 
-    /** Returns the name of the sequence that restores PostgreSQL's {@code lastval()}, with the prefix and without the schema. */
+    /** Returns the name of the sequence that restores a caller's generated id, with the prefix and without the schema. */
     public String spareSequence() {
         return prefixed("idempotency_lastval");
     }
