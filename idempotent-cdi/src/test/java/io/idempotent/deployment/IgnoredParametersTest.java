@@ -37,6 +37,10 @@ class IgnoredParametersTest {
 
         String slug = "first";
 
+        public @Nullable Long getId() {
+            return id;
+        }
+
         public String getSlug() {
             return slug;
         }
@@ -52,11 +56,23 @@ class IgnoredParametersTest {
 
         @Idempotent
         void send(@IdempotencyKey String id, String room, String text) {}
+    }
 
+    @ApplicationScoped
+    static class Posts {
         @Idempotent(
                 key = "#{key}",
                 payload = {})
         void save(String key, Post post) {}
+
+        @Idempotent(key = "#{draft.slug}")
+        void publish(Post draft) {}
+
+        @Idempotent(key = "#{stored.id}")
+        void archive(Post stored) {}
+
+        @Idempotent(key = "#{event}", payload = "#{stored.id}")
+        void like(String event, Post stored) {}
     }
 
     @ApplicationScoped
@@ -88,9 +104,6 @@ class IgnoredParametersTest {
 
         @Idempotent(key = "#{order.id}")
         void observe(@Observes Order order, Printer injected) {}
-
-        @Idempotent(key = "#{post.slug}")
-        void publish(Post post) {}
     }
 
     @ApplicationScoped
@@ -103,15 +116,22 @@ class IgnoredParametersTest {
                         text -> assertThat(text)
                                 .contains("891", "'account'", "payload = \"#{account}\"", "payload = {}"),
                         text -> assertThat(text).contains("891", "'handler'"),
-                        text -> assertThat(text).contains("891", "'room' or 'text'", "{\"#{room}\", \"#{text}\"}"),
-                        text -> assertThat(text).contains("893", "'post'"));
+                        text -> assertThat(text).contains("891", "'room' or 'text'", "{\"#{room}\", \"#{text}\"}"));
+    }
+
+    @Test
+    void entityThatMayBeNew_onlyWarns_alsoIfTheKeyReadsAnotherOfItsProperties() {
+        assertThat(Refusal.warnings(Refusal.MEMORY, Posts.class))
+                .satisfiesExactlyInAnyOrder(
+                        text -> assertThat(text).contains("893", "'post'"),
+                        text -> assertThat(text).contains("893", "'draft'"));
     }
 
     @Test
     void wildcard_suppressesTheErrors() {
         Map<String, String> settings = Refusal.memoryAnd("idempotent.suppress-checks", "*:891,*:893");
 
-        assertThat(Refusal.warnings(settings, Wrong.class)).isEmpty();
+        assertThat(Refusal.warnings(settings, Wrong.class, Posts.class)).isEmpty();
     }
 
     @Test

@@ -14,7 +14,7 @@ import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.value.key.ContentParts;
 import io.idempotent.internal.value.key.KeyTemplate;
 
-/** Rejects a method whose replay would look like a success, although it ignores one of the call's arguments. */
+/** Reports a method whose replay would look like a success, although it ignores one of the call's arguments. */
 final class ParameterCheck {
     private static final String GENERATED_VALUE = "jakarta.persistence.GeneratedValue";
 
@@ -32,7 +32,7 @@ final class ParameterCheck {
             requirePayload(method, outsideKey, check);
         }
         if (method.result() == void.class && !method.servesRequests()) {
-            rejectGeneratedIds(method, outsideKey, check);
+            warnOfGeneratedIds(method, keys, check);
         }
     }
 
@@ -54,17 +54,23 @@ final class ParameterCheck {
                         + " Existing records stay valid in both cases");
     }
 
-    private static void rejectGeneratedIds(BeanMethod method, List<Integer> outsideKey, DefinitionCheck check) {
+    /**
+     * This is a guess, even at run time: the library cannot see whether the caller reads an id that the method has
+     * assigned. An entity whose id the key or the payload reads is already stored.
+     */
+    private static void warnOfGeneratedIds(BeanMethod method, KeyTemplate keys, DefinitionCheck check) {
         List<Class<?>> types = method.parameterTypes().toList();
-        List<Integer> entities = outsideKey.stream()
-                .filter(index -> hasGeneratedId(types.get(index)))
+        List<Integer> entities = MethodParameters.withData(method).stream()
+                .filter(index -> hasGeneratedId(types.get(index)) && !keys.readsGeneratedId(index, types.get(index)))
                 .toList();
-        check.rejectIf(
+        check.warnIf(
                 !entities.isEmpty(),
                 Message.GENERATED_ID_NOT_REPLAYED,
-                "a duplicate does not run, so the entity " + MethodParameters.describe(method, entities)
-                        + " would not get its generated id. Return the id or the entity, and let the caller use that"
-                        + " result. Suppress this check if no caller reads an id that the method assigns");
+                "if the method persists the entity "
+                        + MethodParameters.describe(method, entities)
+                        + ", a duplicate would not get its generated id, because it does not run. Return the id or the"
+                        + " entity, and let the caller use that result. Suppress this check if no caller reads an id"
+                        + " that the method assigns");
     }
 
     private static boolean hasGeneratedId(Class<?> type) {
