@@ -17,6 +17,7 @@ import io.agroal.api.AgroalDataSource;
 import io.idempotent.Idempotency;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyInvalidException;
+import io.idempotent.KeyReusedException;
 import io.idempotent.Reconciles;
 import io.idempotent.Recovery;
 import io.idempotent.WhenSucceeded;
@@ -122,9 +123,15 @@ class SafeDefaultsTest {
         }
     }
 
-    record Credit(int amount) {}
+    sealed interface Entry {}
 
-    record Debit(int amount) {}
+    record Credit(int amount) implements Entry {}
+
+    record Debit(int amount) implements Entry {}
+
+    record OrderId(String value) {}
+
+    record RefundId(String value) {}
 
     @ApplicationScoped
     static class Bookings {
@@ -133,15 +140,51 @@ class SafeDefaultsTest {
         String book(String id, Object booking) {
             return booking.toString();
         }
+
+        @Transactional
+        @Idempotent(key = "#{id}", payload = "#{entry}")
+        String enter(String id, Entry entry) {
+            return entry.toString();
+        }
+
+        @Transactional
+        @Idempotent(key = "#{id}")
+        void close(Object id) {}
     }
 
     @Test
-    void payloadThatLooksLikeOneOfAnotherType_isRejected() {
+    void payloadsThatLookAlike_runUnderDifferentKeys() {
+        try (Application application = Application.start(Map.of(), Bookings.class)) {
+            Bookings bookings = application.bean(Bookings.class);
+
+            for (int call = 0; call < 2; call++) {
+                assertThat(bookings.book("B-1", new Credit(5))).startsWith("Credit");
+                assertThat(bookings.book("B-2", new Debit(5))).startsWith("Debit");
+                assertThat(bookings.enter("B-1", new Credit(5))).startsWith("Credit");
+                assertThat(bookings.enter("B-2", new Debit(5))).startsWith("Debit");
+            }
+        }
+    }
+
+    @Test
+    void keyThatLooksLikeOneOfAnotherType_isRejected() {
+        try (Application application = Application.start(Map.of(), Bookings.class)) {
+            Bookings bookings = application.bean(Bookings.class);
+            bookings.close(new OrderId("1"));
+
+            assertThatThrownBy(() -> bookings.close(new RefundId("2"))).hasMessageContaining("IDEMPOTENT-320");
+        }
+    }
+
+    @Test
+    void payloadThatLooksLikeOneOfAnotherType_isRejectedUnderTheSameKey() {
         try (Application application = Application.start(Map.of(), Bookings.class)) {
             Bookings bookings = application.bean(Bookings.class);
             bookings.book("B-1", new Credit(5));
 
             assertThatThrownBy(() -> bookings.book("B-1", new Debit(5))).hasMessageContaining("IDEMPOTENT-320");
+            assertThatThrownBy(() -> bookings.book("B-1", new Debit(6))).isInstanceOf(KeyReusedException.class);
+            assertThat(bookings.book("B-1", new Credit(5))).startsWith("Credit");
         }
     }
 

@@ -161,12 +161,12 @@ final class CallKeyReader {
             return;
         }
         if (value instanceof Enum<?> constant) {
-            risks.add(CollisionRisk.OmittedType.of(part.label(), constant));
+            risks.add(CollisionRisk.OmittedType.of(part.label(), constant, true));
         } else if (CanonicalForms.findForKey(value).isEmpty() && !XmlValues.isElement(value.getClass())) {
             int layout =
                     parts.stream().skip(start).map(CanonicalValue::tag).toList().hashCode();
             risks.add(new CollisionRisk.OmittedType(
-                    part.label(), layout, value.getClass().getName()));
+                    part.label(), layout, value.getClass().getName(), true));
         }
     }
 

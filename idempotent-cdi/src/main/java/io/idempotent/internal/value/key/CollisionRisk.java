@@ -40,13 +40,15 @@ public sealed interface CollisionRisk {
      *
      * @param layout a hash of the value's structure, such as its field names; only classes with the same hash can be
      *     confused
+     * @param isKey true for a value in the key, and false for one in the payload
      */
-    record OmittedType(String position, long layout, String type) implements CollisionRisk {
-        static OmittedType of(String position, Enum<?> constant) {
+    record OmittedType(String position, long layout, String type, boolean isKey) implements CollisionRisk {
+        static OmittedType of(String position, Enum<?> constant, boolean isKey) {
             return new OmittedType(
                     position,
                     constant.name().hashCode(),
-                    constant.getDeclaringClass().getName());
+                    constant.getDeclaringClass().getName(),
+                    isKey);
         }
     }
 }

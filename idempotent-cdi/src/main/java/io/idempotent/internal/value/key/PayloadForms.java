@@ -182,7 +182,7 @@ final class PayloadForms {
             return encodeContent(bare, position);
         }
         if (bare instanceof Enum<?> constant) {
-            risks.add(CollisionRisk.OmittedType.of(position.name(), constant));
+            risks.add(CollisionRisk.OmittedType.of(position.name(), constant, false));
         }
         return encodeSingle(bare).orElseGet(() -> encodeStructure(bare, position));
     }
@@ -329,7 +329,7 @@ final class PayloadForms {
             layout += form.equals(CanonicalValue.ABSENT) ? 0 : (long) name.hashCode() * form.tag();
         }
         if (!DataFormats.hasSchema(type)) {
-            risks.add(new CollisionRisk.OmittedType(position.name(), layout, type.getName()));
+            risks.add(new CollisionRisk.OmittedType(position.name(), layout, type.getName(), false));
         }
         return Structure.of(Structure.OBJECT, List.copyOf(components.keySet()), forms);
     }
