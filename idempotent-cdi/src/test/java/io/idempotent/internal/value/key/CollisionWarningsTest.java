@@ -98,7 +98,7 @@ class CollisionWarningsTest {
     }
 
     @Test
-    void optionalUnsetProtobufField_keepsItsDigest_andIsReported() {
+    void optionalUnsetProtobufField_keepsItsDigest_andOnlyWarns() {
         KeyTemplate.CallKey key = KEYS.read(
                 "value",
                 List.of("#{event.stringValue}", "#{optional(event.numberValue)}"),
@@ -107,7 +107,7 @@ class CollisionWarningsTest {
                 "op",
                 key,
                 (message, text) -> reported.add(message.number()),
-                (message, text) -> reported.add(message.number()));
+                (message, text) -> reported.add("error " + message.number()));
         assertThat(key.parts()).isEqualTo(Keys.of("A", 0));
         assertThat(reported).containsExactly("321");
     }
