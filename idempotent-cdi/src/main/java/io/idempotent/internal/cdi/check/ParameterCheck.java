@@ -45,6 +45,13 @@ final class ParameterCheck {
         String comparing = hasNames
                 ? "Add payload = " + (unread.size() == 1 ? expressions : "{" + expressions + "}")
                 : "Compile with -parameters, and list the values in 'payload'";
+        List<Integer> opaque = unread.stream()
+                .filter(index -> !ContentParts.isComparable(parameters[index].getParameterizedType()))
+                .toList();
+        if (!opaque.isEmpty()) {
+            comparing = "A payload cannot read " + MethodParameters.describe(method, opaque)
+                    + " as a whole, so pass the content as a byte[] or a string, and list the values in 'payload'";
+        }
         check.rejectIf(
                 !unread.isEmpty(),
                 Message.PARAMETER_IGNORED,

@@ -33,6 +33,11 @@ public record ContentParts(KeyTemplate keys) {
         return SupportedTypes.isContext(type);
     }
 
+    /** Returns whether a payload can name a parameter of this type as a whole, which is not so for a stream. */
+    public static boolean isComparable(Type type) {
+        return SupportedTypes.doubtful(type).isEmpty();
+    }
+
     /** Warns at deployment of what the declared types show. */
     public void checkTypes(BiConsumer<Message, String> warnings) {
         findDeclaredServerState().ifPresent(type -> warn(type, warnings));
