@@ -68,6 +68,20 @@ final class Scenario {
             addBodiesInOtherCharsets();
             addLargeBodies();
         }
+        if (additions.contains("application-2.0")) {
+            addResultsOfCallers();
+        }
+    }
+
+    private void addResultsOfCallers() {
+        retried(from("ann", keyed("transfers/service?cents=100", "service")));
+        laterRequests.add(from("ann", keyed("transfers/service?cents=500", "service")));
+        laterRequests.add(from("bob", keyed("transfers/service?cents=100", "service")));
+        for (String method : List.of("bean", "shared", "guests")) {
+            Request request = post("transfers/" + method + "?key=first");
+            retried(from(method.equals("guests") ? "guest" : "ann", request));
+            laterRequests.add(from("bob", request));
+        }
     }
 
     private void addBodiesInOtherCharsets() {
