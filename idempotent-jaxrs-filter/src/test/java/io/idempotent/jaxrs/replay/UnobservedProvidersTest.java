@@ -108,7 +108,9 @@ public class UnobservedProvidersTest {
 
             // The first response can reach its client before its copy is stored.
             HttpResponse<byte[]> retry = server.send(request);
-            for (int tries = 0; tries < 100 && retry.headers().firstValue("Retry-After").isPresent(); tries++) {
+            for (int tries = 0;
+                    tries < 100 && retry.headers().firstValue("Retry-After").isPresent();
+                    tries++) {
                 Thread.sleep(100);
                 retry = server.send(request);
             }
