@@ -93,7 +93,7 @@ final class StartupReport {
             findings.warn(new Problem(
                     Message.DATABASE_WITHOUT_PERSISTENCE_UNIT,
                     "persistence.xml",
-                    "no persistence unit has a JTA datasource.  " + PersistenceUnits.USE_JTA));
+                    "no persistence unit has a JTA datasource. " + PersistenceUnits.USE_JTA));
         }
         List<String> ofUnits = stores.databases().isPresent()
                 ? PersistenceUnits.datasources(application.modules(), ConfigProvider.getConfig())
