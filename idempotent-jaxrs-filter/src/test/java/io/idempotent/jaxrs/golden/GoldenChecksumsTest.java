@@ -70,7 +70,11 @@ class GoldenChecksumsTest {
             entry("ccd6322e-encrypted", "0858a60d5ece78efa6a8df866d7fac40a28a53d4c38ce52d0f4d9de77f8adeee"),
             entry("ccd6322e-drafts", "465f8123242876912fb9252d8ac84ea3db1101b6aebe9fcb5c8729d9b8707398"),
             entry("application-1.9.1", "2ecebc666511d80bbc823d5e41b7cc8d7125253720c05b33c9188071c9d94d82"),
-            entry("ccd6322e-bodies", "b1a66c7fe8ccfa6d3f6f584d7dad8ac4b4e538cdc8e812aa72a743346e36ef10"));
+            entry("ccd6322e-bodies", "b1a66c7fe8ccfa6d3f6f584d7dad8ac4b4e538cdc8e812aa72a743346e36ef10"),
+            entry("application-2.0", "ba589bc3344dd902d7f1378cc4837553a47fe9ba539df93123f69514425d2e21"),
+            entry("2.0.0", "71ee58ea2049e0437d642b04282c385be05253614c554f70f9f3ea68fdc169a6"),
+            entry("2.0.0-encrypted", "f9d04e5a5b21f7940ef584687b15b7238a0ca861d736bcd71a345098297188f8"),
+            entry("2.0.0-drafts", "17b745f00d19d3916daac0db601f9be22af27fd85b45ab5d54fa8d3e957e3bcc"));
 
     @Test
     void noFile_isChangedOrRemoved() throws Exception {
