@@ -20,6 +20,7 @@ import jakarta.transaction.UserTransaction;
 import io.idempotent.CommittedFailureException;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
+import io.idempotent.InvalidOperationException;
 import io.idempotent.Recovery;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.calls.Ledger;
@@ -188,7 +189,7 @@ class JoinedFailureTest {
     void runAgain_rollsBackWithItsCaller() throws Exception {
         orders.place(order, () -> "paid");
 
-        releaseInTransaction();
+        releaseInTransaction("place");
         transaction.rollback();
         orders.place(order, () -> "paid");
 
@@ -199,7 +200,7 @@ class JoinedFailureTest {
     void runAgain_commitsWithItsCaller_whoMayRepeatTheCallAtOnce() throws Exception {
         orders.place(order, () -> "paid");
 
-        releaseInTransaction();
+        releaseInTransaction("place");
         orders.place(order, () -> "paid");
         transaction.commit();
         orders.place(order, () -> "paid");
@@ -207,12 +208,34 @@ class JoinedFailureTest {
         assertRows(0, 2);
     }
 
-    private void releaseInTransaction() throws Exception {
-        IdempotencyRecords records = application.bean(IdempotencyRecords.class);
+    @Test
+    void runAgain_rejectsACallOutsideItsTransaction_insteadOfReplayingIt() throws Exception {
+        orders.apart(order, () -> "paid");
+
+        releaseInTransaction("apart");
+        try {
+            assertThatThrownBy(() -> orders.apart(order, () -> "paid"))
+                    .isInstanceOf(InvalidOperationException.class)
+                    .hasMessageContaining("runAgain");
+        } finally {
+            transaction.commit();
+        }
+        orders.apart(order, () -> "paid");
+        orders.apart(order, () -> "paid");
+
+        assertRows(0, 2);
+    }
+
+    private void releaseInTransaction(String operation) throws Exception {
         transaction.begin();
-        String id = records.find("place", Optional.empty(), Optional.empty(), order)
+        assertThat(release(operation)).isTrue();
+    }
+
+    private boolean release(String operation) {
+        IdempotencyRecords records = application.bean(IdempotencyRecords.class);
+        String id = records.find(operation, Optional.empty(), Optional.empty(), order)
                 .orElseThrow()
                 .id();
-        assertThat(records.runAgain(id, "ann", "the order is cancelled")).isTrue();
+        return records.runAgain(id, "ann", "the order is cancelled");
     }
 }

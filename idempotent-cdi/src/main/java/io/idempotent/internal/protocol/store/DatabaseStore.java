@@ -59,6 +59,9 @@ public interface DatabaseStore extends IdempotencyStore {
     /** Returns whether {@link #amend} is known to work once the commit of the caller's transaction has begun. */
     boolean canWriteDuringCommit();
 
+    /** Returns whether {@code runAgain} has released a key in an open transaction of the calling thread. */
+    boolean hasUncommittedRelease(Digest digest);
+
     // The following methods use a hint to choose their first statement, for example a read instead of an insert.
 
     Acquisition acquire(Reservation reservation, KeyHint hint);
