@@ -13,6 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.RollbackException;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import jakarta.transaction.UserTransaction;
@@ -224,6 +226,32 @@ class JoinedFailureTest {
         orders.apart(order, () -> "paid");
 
         assertRows(0, 2);
+    }
+
+    /** An observer of {@code AFTER_SUCCESS} runs in this phase. */
+    @Test
+    void runAgain_afterItsCallersCommit_commitsAtOnce() throws Exception {
+        orders.place(order, () -> "paid");
+
+        TransactionSynchronizationRegistry registry = application.bean(TransactionSynchronizationRegistry.class);
+        transaction.begin();
+        registry.registerInterposedSynchronization(afterEnd(() -> release("place")));
+        transaction.commit();
+        orders.place(order, () -> "paid");
+
+        assertRows(0, 2);
+    }
+
+    private static Synchronization afterEnd(Runnable step) {
+        return new Synchronization() {
+            @Override
+            public void beforeCompletion() {}
+
+            @Override
+            public void afterCompletion(int status) {
+                step.run();
+            }
+        };
     }
 
     private void releaseInTransaction(String operation) throws Exception {
