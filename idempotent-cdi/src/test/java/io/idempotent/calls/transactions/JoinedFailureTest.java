@@ -4,6 +4,7 @@ package io.idempotent.calls.transactions;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -19,9 +20,13 @@ import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import jakarta.transaction.UserTransaction;
 
+import io.idempotent.CallResult;
+import io.idempotent.CallResult.Status;
 import io.idempotent.CommittedFailureException;
+import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
+import io.idempotent.IdempotentOperation;
 import io.idempotent.InvalidOperationException;
 import io.idempotent.Recovery;
 import io.idempotent.WhenSucceeded;
@@ -185,6 +190,29 @@ class JoinedFailureTest {
         catchFailureOf(orders::locked);
 
         assertRows(1, 1);
+    }
+
+    @Test
+    void itemOfRunEachThatCatchesTheException_fails_andIsNotDeliveredAgain() throws Exception {
+        IdempotentOperation<Void> receive =
+                application.bean(Idempotency.class).operation("receive").build();
+        AtomicInteger declines = new AtomicInteger();
+        Callable<?> decline = () -> {
+            throw new IOException("decline " + declines.incrementAndGet());
+        };
+
+        List<CallResult<String>> results =
+                receive.runEach(List.of("before " + order, order, "after " + order), receive::key, item -> {
+                    try {
+                        orders.place(item, item.equals(order) ? decline : () -> "paid");
+                    } catch (IOException declined) {
+                        ledger.add("caller of " + item);
+                    }
+                });
+
+        assertThat(results).map(CallResult::status).containsExactly(Status.RAN, Status.FAILED, Status.RAN);
+        assertThat(declines).hasValue(2);
+        assertRows(0, 0);
     }
 
     @Test

@@ -20,6 +20,20 @@ import io.idempotent.internal.support.settings.Message;
 public final class JoinedFailure {
     private JoinedFailure() {}
 
+    /** Stands between a rejected commit and the method's exception, and tells that rejection from a store's. */
+    private static final class UndeclaredException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        UndeclaredException(Throwable failure) {
+            super("The method threw " + failure.getClass().getName(), failure, false, false);
+        }
+    }
+
+    /** Returns whether an exception is the rejection of a commit by this class, which a retry would meet again. */
+    public static boolean isRejectedCommit(Throwable failure) {
+        return failure.getCause() instanceof UndeclaredException;
+    }
+
     /** Marks a transaction for rollback if its commit would fail. Call it only if an exception reports the rollback. */
     public static void rollBackInstead(Transaction transaction) {
         if (transaction.get(JoinedFailure.class).isPresent()) {
@@ -58,6 +72,8 @@ public final class JoinedFailure {
                 + " If the failure is final and its writes may commit, list the exception in replayOn or dontRollbackOn";
         attempt.warnings().once(Message.FAILURE_WOULD_COMMIT, text);
         throw TransactionLostException.rolledBack(
-                attempt.operationName(), text + " (" + Message.FAILURE_WOULD_COMMIT.id() + ").", failure);
+                attempt.operationName(),
+                text + " (" + Message.FAILURE_WOULD_COMMIT.id() + ").",
+                new UndeclaredException(failure));
     }
 }
