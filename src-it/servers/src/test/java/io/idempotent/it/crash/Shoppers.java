@@ -27,6 +27,8 @@ import java.util.concurrent.Future;
 import jakarta.json.Json;
 import jakarta.json.JsonReader;
 
+import io.idempotent.it.crash.node.upgrade.Login;
+import io.idempotent.it.crash.node.upgrade.Login.Caller;
 import io.idempotent.it.hidden.HiddenFieldCases;
 import io.idempotent.it.hidden.Wire;
 import io.idempotent.it.ordinary.OrdinaryCases;
@@ -61,7 +63,15 @@ final class Shoppers implements AutoCloseable {
         /** The resource method has a key expression, and returns a JPA entity. */
         ENTITY,
         /** The resource method has a header key, and returns a JPA entity in a {@code Response}. */
-        HEADER_ENTITY;
+        HEADER_ENTITY,
+        /** The resource method has a key expression, and returns a {@code Response} with only a status. */
+        STATUS,
+        /** The resource method has a key expression, and is void. */
+        VOID;
+
+        boolean hasReceipt() {
+            return this != STATUS && this != VOID;
+        }
 
         boolean needsJpa() {
             return this == ENTITY || this == HEADER_ENTITY;
@@ -72,7 +82,11 @@ final class Shoppers implements AutoCloseable {
         }
 
         int status() {
-            return this == RECORD || this == ENTITY ? 200 : 201;
+            return switch (this) {
+                case RECORD, ENTITY -> 200;
+                case STATUS, VOID -> 204;
+                default -> 201;
+            };
         }
     }
 
@@ -93,13 +107,13 @@ final class Shoppers implements AutoCloseable {
     }
 
     /** The key is sent as a header, which only some kinds read. */
-    record Order(Kind kind, String id, String key, String amount, Body body) {
+    record Order(Kind kind, String id, String key, String amount, Body body, Caller caller) {
         Order withAmount(String other) {
-            return new Order(kind, id, key, other, body);
+            return new Order(kind, id, key, other, body, caller);
         }
 
         Order withBody(Body other) {
-            return new Order(kind, id, key, amount, other);
+            return new Order(kind, id, key, amount, other, caller);
         }
     }
 
@@ -127,13 +141,18 @@ final class Shoppers implements AutoCloseable {
     }
 
     Order newOrder(Kind kind, Node issuer) throws Exception {
-        String id = kind + "-" + ++orders;
-        return new Order(kind, id, kind == Kind.TOKEN ? token(issuer) : id, "99.90", Body.PLAIN);
+        return newOrder(kind, Caller.GUEST, issuer);
     }
 
-    private String token(Node node) throws Exception {
+    Order newOrder(Kind kind, Caller caller, Node issuer) throws Exception {
+        String id = kind + "-" + ++orders;
+        return new Order(kind, id, kind == Kind.TOKEN ? token(caller, issuer) : id, "99.90", Body.PLAIN, caller);
+    }
+
+    private String token(Caller caller, Node node) throws Exception {
         HttpResponse<String> response =
                 send(HttpRequest.newBuilder(node.address().resolve("api/idempotent/token"))
+                        .header(Login.HEADER, caller.name())
                         .POST(BodyPublishers.noBody()));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
         return field(response.body(), "token");
@@ -171,7 +190,7 @@ final class Shoppers implements AutoCloseable {
         HttpResponse<String> response = send(order, node);
         // The previous release cannot read an outcome that names its caller. Each order's effects are counted later.
         if (isGone(response)
-                && node.name().equals("old")
+                && node.name().startsWith("old")
                 && Set.of(Kind.RECORD, Kind.ENTITY).contains(order.kind())) {
             return null;
         }
@@ -206,6 +225,7 @@ final class Shoppers implements AutoCloseable {
         return HttpRequest.newBuilder(node.address().resolve(path))
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", order.key())
+                .header(Login.HEADER, order.caller().name())
                 .POST(BodyPublishers.ofString(order.body().write(members)));
     }
 

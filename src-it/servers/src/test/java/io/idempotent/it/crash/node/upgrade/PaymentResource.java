@@ -91,6 +91,23 @@ public class PaymentResource {
     }
 
     @POST
+    @Path("status")
+    @Transactional(rollbackOn = Exception.class)
+    @Idempotent(name = "status", key = "#{payment.id}", payload = "#{payment}")
+    public Response status(Payment payment) throws SQLException {
+        payments.book(payment);
+        return Response.noContent().build();
+    }
+
+    @POST
+    @Path("void")
+    @Transactional(rollbackOn = Exception.class)
+    @Idempotent(name = "void", key = "#{payment.id}", payload = "#{payment}")
+    public void withoutResult(Payment payment) throws SQLException {
+        payments.book(payment);
+    }
+
+    @POST
     @Path("audited")
     @Audit.Audited
     @Transactional(rollbackOn = Exception.class)
