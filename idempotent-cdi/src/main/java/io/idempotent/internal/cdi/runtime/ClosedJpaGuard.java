@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Supplier;
 
 import io.idempotent.internal.cdi.lookup.CdiLookup;
+import io.idempotent.internal.protocol.attempt.CommitCondition;
 import io.idempotent.internal.protocol.state.Transaction;
 import io.idempotent.internal.support.platform.Helidon;
 import io.idempotent.internal.support.platform.HibernateFactories;
@@ -93,7 +94,7 @@ public final class ClosedJpaGuard {
     private void addCheck(Transaction transaction) {
         List<Object> unused = findUnusedFactories(transaction);
         try {
-            transaction.lastBeforeCommit(() -> requireFlush(transaction, unused));
+            new CommitCondition(() -> requireFlush(transaction, unused)).addTo(transaction);
             transaction.put(this, true);
         } catch (RuntimeException rejected) {
             // A transaction that a timeout has just rolled back needs no check.
@@ -113,7 +114,7 @@ public final class ClosedJpaGuard {
         return !closed.isEmpty() && canSeeInnerTransactions() && mayHaveSession(transaction) ? List.of() : closed;
     }
 
-    /** Runs after Hibernate's flush. If the factories are still open now, they were open during that flush. */
+    /** Its last run follows Hibernate's flush. If the factories are still open then, they were open during that flush. */
     private void requireFlush(Transaction transaction, List<Object> unused) {
         if (!unused.containsAll(findClosedFactories()) && mayHaveSession(transaction)) {
             throw new IllegalStateException("The shutdown has closed JPA, so this transaction may lack its writes, and"
