@@ -28,7 +28,9 @@ class CommitConditionTest {
         TransactionSynchronizationRegistry registry;
 
         @Transactional
-        @Idempotent(key = "#{order}", payload = {})
+        @Idempotent(
+                key = "#{order}",
+                payload = {})
         String pay(String order, Runnable check) {
             new CommitCondition(check).addTo(new JtaTransaction(registry, registry.getTransactionKey()));
             return "paid";
