@@ -68,7 +68,7 @@
     <dependency>
       <groupId>org.eclipse</groupId>
       <artifactId>yasson</artifactId>
-      <version>3.0.5</version>
+      <version>3.0.4</version>
       <scope>test</scope>
     </dependency>
     <dependency>
