@@ -103,13 +103,9 @@ final class PostgresDialect extends StandardDialect {
                 : PostgresStatements.TEMPLATES_IN_CALLERS.getOrDefault(statement, template(statement));
     }
 
-    /** Skips the result of a block that precedes the query, as in {@link PostgresLastValue}. */
     @Override
-    public ResultSet executeQuery(PreparedStatement statement) throws SQLException {
-        if (!statement.execute() && !statement.getMoreResults()) {
-            throw new SQLException("The query has returned no result set");
-        }
-        return statement.getResultSet();
+    public ResultSet executeQuery(PreparedStatement statement, NamedSql sql) throws SQLException {
+        return PostgresLastValue.isKeptBy(sql.text()) ? PostgresLastValue.execute(statement) : statement.executeQuery();
     }
 
     @Override

@@ -44,6 +44,17 @@ final class PostgresLastValue {
         return String.join(";\n", SAVE, insert, RESTORE);
     }
 
+    static boolean isKeptBy(String statements) {
+        return statements.startsWith(SAVE);
+    }
+
+    /** Runs the statements of {@link #keptAcross}, and returns the rows of the insert. */
+    static ResultSet execute(PreparedStatement statements) throws SQLException {
+        statements.execute();
+        statements.getMoreResults();
+        return statements.getResultSet();
+    }
+
     /** Returns whether the spare sequence exists, and the connection's user may both set and read it. */
     static boolean isUsable(Connection connection, String sequence) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(IS_USABLE)) {
