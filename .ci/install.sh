@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What the stages of .ci/run need beside a JDK 17 and Maven. Each function finds or installs a program, or fails.
+# What the stages of .ci/run need beside JDK 25 and Maven 3.10. Each function finds or installs a program, or fails.
 tools=${XDG_CACHE_HOME:-$HOME/.cache}/idempotent-ci
 
 from_debian() {
@@ -25,9 +25,9 @@ need_browser() {
 
 # For the checks and tests of the browser client.
 need_node() {
-  node -e 'process.exit(parseInt(process.versions.node) >= 20 ? 0 : 1)' 2>/dev/null &&
+  node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)' 2>/dev/null &&
     command -v npm >/dev/null && return
-  [[ -x $tools/nodejs/bin/npm ]] || from_conda_forge nodejs 22 PATH || return
+  [[ -x $tools/nodejs/bin/npm ]] || from_conda_forge nodejs 26 PATH || return
   PATH=$tools/nodejs/bin:$PATH
 }
 
@@ -54,16 +54,16 @@ need_twemproxy() {
   [[ -x /usr/sbin/nutcracker ]] || from_debian nutcracker
 }
 
-# For Helidon and the servers of Jakarta EE 11. The tests find it through the variable.
-need_new_jdk() {
+# For Payara 6, GlassFish 7.0 and TomEE 9. The tests find it through the variable.
+need_old_jdk() {
   local home installed=$tools/openjdk/lib/jvm
-  for home in "${JDK_NEW_HOME:-}" /usr/lib/jvm/* "$installed"; do
-    if [[ -x $home/bin/javac ]] && grep -qsE '^JAVA_VERSION="(2[1-9]|[3-9][0-9])' "$home/release"; then
-      export JDK_NEW_HOME=$home
+  for home in "${JDK_OLD_HOME:-}" /usr/lib/jvm/* "$installed"; do
+    if [[ -x $home/bin/javac ]] && grep -qsE '^JAVA_VERSION="17[."]' "$home/release"; then
+      export JDK_OLD_HOME=$home
       return
     fi
   done
-  from_conda_forge openjdk 21 JDK_NEW_HOME && export JDK_NEW_HOME=$installed
+  from_conda_forge openjdk 17 JDK_OLD_HOME && export JDK_OLD_HOME=$installed
 }
 
 need_mysql() {

@@ -15,6 +15,7 @@
   <description>The generated tests, which run on Weld and inside real servers. Never published.</description>
 
   <properties>
+    <maven.compiler.release>${oldest.java}</maven.compiler.release>
     <!-- This module only exercises the library, so it has the checks of tests. -->
     <error-prone.for-main>${error-prone.for-tests}</error-prone.for-main>
   </properties>

@@ -15,6 +15,7 @@
   <description>Right and wrong programs, which run under @IdempotentTest and inside real servers. Never published.</description>
 
   <properties>
+    <maven.compiler.release>${oldest.java}</maven.compiler.release>
     <!-- This module only exercises the library, so it has the checks of tests. -->
     <error-prone.for-main>${error-prone.for-tests}</error-prone.for-main>
   </properties>

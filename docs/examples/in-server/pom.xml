@@ -6,7 +6,7 @@
   <packaging>war</packaging>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <wildfly.version>39.0.1.Final</wildfly.version>
   </properties>
@@ -114,7 +114,7 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
-      <version>4.3.0</version>
+      <version>4.4.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -126,7 +126,7 @@
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
-      <version>1.13.4</version>
+      <version>1.14.5</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -140,7 +140,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-war-plugin</artifactId>
@@ -157,7 +157,7 @@
               <goal>copy</goal>
             </goals>
             <configuration>
-              <artifact>fish.payara.extras:payara-micro:6.2025.10</artifact>
+              <artifact>fish.payara.extras:payara-micro:7.2026.12</artifact>
               <stripVersion>true</stripVersion>
             </configuration>
           </execution>
@@ -175,7 +175,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <systemPropertyVariables>
             <maven.home>${maven.home}</maven.home>

@@ -10,9 +10,9 @@ import io.idempotent.it.archive.module.Alive;
 import io.idempotent.it.archive.module.Payments;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.testing.Eventually;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
@@ -44,7 +44,7 @@ class PayaraReadinessIT {
 
     private static String readinessOf(WebArchive war) {
         Deployment worker = Deployment.of("worker", war, "index.html");
-        try (PayaraMicroServer server = new PayaraMicroServer("Payara readiness", "payara-micro", Jdk.from(17))) {
+        try (PayaraMicroServer server = new PayaraMicroServer("Payara readiness", Payara.V7)) {
             server.start(Map.of(), List.of(worker));
             Eventually.holds(Duration.ofMinutes(1), () -> server.log().contains("started with 1 operation"));
             // The WAR can respond before Payara has completed its deployment.

@@ -7,7 +7,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +21,7 @@ import java.util.stream.Stream;
  * @param version as it says itself
  */
 public record Jdk(Path home, String version) {
+    private static final int OLDEST_SUPPORTED = 17;
     private static final Pattern VERSION = Pattern.compile("^JAVA_VERSION=\"(.*)\"$", Pattern.MULTILINE);
     private static final Pattern TOOLCHAIN = Pattern.compile("<jdkHome>\\s*(.*?)\\s*</jdkHome>");
     private static final Pattern VARIABLE = Pattern.compile("(JAVA|JDK).*HOME.*");
@@ -31,16 +31,17 @@ public record Jdk(Path home, String version) {
         return new Jdk(Path.of(System.getProperty("java.home")), System.getProperty("java.version"));
     }
 
-    /** The newest installed JDK. */
-    public static Optional<Jdk> newest() {
-        return Stream.concat(Stream.of(own()), installed()).max(Comparator.comparingInt(Jdk::feature));
+    /** Returns an installed JDK of the oldest Java that the jars run on, for the servers that do not support the current one. */
+    public static Jdk oldestSupported() {
+        return ofFeature(OLDEST_SUPPORTED);
     }
 
-    /** The oldest installed JDK from a version on, this test's own before all others. */
-    public static Optional<Jdk> from(int feature) {
-        return Stream.concat(Stream.of(own()), installed().sorted(Comparator.comparingInt(Jdk::feature)))
-                .filter(jdk -> jdk.feature() >= feature)
-                .findFirst();
+    static Jdk ofFeature(int feature) {
+        return Stream.concat(Stream.of(own()), installed())
+                .filter(jdk -> jdk.feature() == feature)
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(
+                        "This test needs a JDK " + feature + ". Install one, and set JDK_OLD_HOME to its folder."));
     }
 
     /** Returns the path of one of its programs, such as {@code java} or {@code javac}. */

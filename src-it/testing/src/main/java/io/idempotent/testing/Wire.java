@@ -18,7 +18,7 @@ enum Wire {
             return new PostgresClient();
         }
 
-        /** ReadyForQuery ends every answer. */
+        // ReadyForQuery ends every answer.
         @Override
         boolean isWhole(byte[] answer) {
             int end = answer.length - READY;
@@ -31,7 +31,7 @@ enum Wire {
             return new MariaDbClient();
         }
 
-        /** One packet, with its length in front, the smallest byte first. */
+        // One packet, with its length in front, the smallest byte first.
         @Override
         boolean isWhole(byte[] answer) {
             return answer.length > MARIADB_HEADER && answer.length >= MARIADB_HEADER + length(answer);

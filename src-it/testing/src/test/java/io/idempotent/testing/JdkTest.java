@@ -9,18 +9,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class JdkTest {
 
     @Test
-    void ownJdk_isTakenWhereItIsNewEnough() {
-        assertThat(Jdk.from(17)).hasValue(Jdk.own());
-        assertThat(Jdk.own().feature()).isEqualTo(Runtime.version().feature());
+    void ownJdk_isFoundByItsVersion() {
+        assertThat(Jdk.ofFeature(Runtime.version().feature())).isEqualTo(Jdk.own());
     }
 
     @Test
-    void versionThatNobodyHas_isNone() {
-        assertThat(Jdk.from(1_000)).isEmpty();
+    void versionThatNobodyHas_failsWithTheRemedy() {
+        assertThatThrownBy(() -> Jdk.ofFeature(1_000)).hasMessageContainingAll("JDK 1000", "JDK_OLD_HOME");
     }
 
     @ParameterizedTest

@@ -148,7 +148,7 @@ public class TransactionalResources implements Extension {
                     transactional.add(resolved.method());
                 }
             }
-            return transactional;
+            return List.copyOf(transactional);
         } catch (LinkageError | TypeNotPresentException missingDependency) {
             // No JAX-RS runtime can inspect this class either, so it is not a resource.
             return List.of();

@@ -191,6 +191,7 @@ final class Scripts {
          * @throws IllegalStateException if the replies do not belong to this request
          */
         @Nullable
+        @SuppressWarnings("ReferenceEquality") // The reply is compared with a marker.
         List<?> combined(List<@Nullable Object> all, int first, boolean hasSetGet) {
             int end = first + replies(hasSetGet);
             for (int i = first; i < end; i++) {

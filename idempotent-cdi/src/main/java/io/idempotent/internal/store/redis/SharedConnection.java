@@ -395,6 +395,7 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // The reply is compared with a marker.
     protected final void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         if (isClosed()) {
             in.skipBytes(in.readableBytes());

@@ -171,7 +171,7 @@ final class QuarkusTriggers {
                 return List.of();
             }
         }
-        return declared;
+        return List.copyOf(declared);
     }
 
     private static List<Declared> readSchedules(Method method) throws ReflectiveOperationException {

@@ -10,6 +10,7 @@ public final class JdkClasses {
      * Returns whether a class belongs to the JDK. That includes primitive types, and arrays of JDK classes or primitive
      * types.
      */
+    @SuppressWarnings("ReferenceEquality") // A class loader equals only itself.
     public static boolean contains(Class<?> type) {
         ClassLoader loader = type.getClassLoader();
         return loader == null || loader == ClassLoader.getPlatformClassLoader();

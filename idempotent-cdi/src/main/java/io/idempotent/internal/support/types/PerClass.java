@@ -47,6 +47,7 @@ public final class PerClass<T> {
      * than this library's has loaded the class. An application's own classes normally have the same loader as the
      * libraries that it bundles, including this one.
      */
+    @SuppressWarnings("ReferenceEquality") // A class loader equals only itself.
     private static boolean isOfThePlatform(Class<?> type) {
         return type.getClassLoader() != PerClass.class.getClassLoader();
     }

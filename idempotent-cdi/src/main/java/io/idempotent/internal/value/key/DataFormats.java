@@ -5,6 +5,7 @@ package io.idempotent.internal.value.key;
 import java.lang.reflect.Method;
 import java.math.BigDecimal;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -209,7 +210,7 @@ final class DataFormats {
                 .forEach((name, has) -> Stream.of(name + "Value", name + "Bytes", name + "OrBuilder")
                         .filter(getter -> !constants.contains(getter.toUpperCase(Locale.ROOT) + "FIELDNUMBER"))
                         .forEach(getter -> checks.putIfAbsent(getter, has)));
-        return checks;
+        return Collections.unmodifiableMap(checks);
     }
 
     /**

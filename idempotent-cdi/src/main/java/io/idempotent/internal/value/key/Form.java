@@ -37,6 +37,7 @@ sealed interface Form permits CanonicalValue, Structure {
     }
 
     /** Compares two forms as their encodings compare, without writing them. */
+    @SuppressWarnings("ReferenceEquality") // The same form needs no comparison of its content.
     static int compare(Form one, Form other, Layout layout) {
         if (one.tag() != other.tag()) {
             return Character.compare(one.tag(), other.tag());

@@ -360,7 +360,7 @@ public final class KeyCompiler {
                     Message.PLAIN_TEXT_EXPRESSION,
                     place + "is the same for every call, so that it compares nothing: " + remedy(false));
         }
-        return parts;
+        return List.copyOf(parts);
     }
 
     private Part compileExpression(String place, String text, Matcher expression, boolean isKey) {

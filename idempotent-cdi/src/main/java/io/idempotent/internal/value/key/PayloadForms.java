@@ -300,6 +300,7 @@ final class PayloadForms {
      * Returns the canonical form of an object. A reference back to an enclosing object, as in a bidirectional relation,
      * is encoded as the number of levels up to that object.
      */
+    @SuppressWarnings("ReferenceEquality") // A cycle leads back to the same instance.
     private Form encodeObject(Object value, Map<String, @Nullable Object> components, PayloadPosition position) {
         if (backReferences > 0 && !isMeasured && ++objects > MAX_OBJECTS_IN_GRAPH) {
             throw new UnusableValueException("has too many cyclic relations: name the properties that identify it");

@@ -117,6 +117,7 @@ final class Accessors {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // A field that holds an equal instance has still changed.
     private static boolean isAssigned(Field field, Object owner, @Nullable Object before) {
         Object now = ResultFields.value(field, owner);
         return field.getType().isPrimitive() ? !Objects.equals(before, now) : before != now;

@@ -162,6 +162,8 @@ public final class Comparison {
         return difference != null && difference.startsWith(" ") ? place + difference : difference;
     }
 
+    @SuppressWarnings(
+            "ReferenceEquality") // Identity shows cycles and constants, and calls no equals method of the application.
     private @Nullable String compareValues(@Nullable Object first, @Nullable Object again) {
 
         if (first == again) {
@@ -313,6 +315,8 @@ public final class Comparison {
                 : " is a " + nameOf(first) + ", and would come back as a " + nameOf(again);
     }
 
+    @SuppressWarnings(
+            "ReferenceEquality") // Identity shows cycles and constants, and calls no equals method of the application.
     private @Nullable String compareFields(Object first, Object again) {
         Class<?> type = first.getClass();
         if (type != again.getClass()) {
@@ -355,6 +359,8 @@ public final class Comparison {
     }
 
     /** Notes it if only one of two distinct objects is one of the {@link Constants}, or if they are two constants. */
+    @SuppressWarnings(
+            "ReferenceEquality") // Identity shows cycles and constants, and calls no equals method of the application.
     private void compareIdentity(Object first, Object again) {
         Constants constants = Constants.of(first.getClass());
         Optional<String> name = constants.nameOf(first).or(() -> constants.nameOf(again));

@@ -103,6 +103,7 @@ final class Constants {
     }
 
     /** Returns each constant once, even if several fields hold it. */
+    @SuppressWarnings("ReferenceEquality") // A constant is recognized by its identity.
     List<Object> all() {
         List<Object> all = new ArrayList<>();
         for (Field holder : holders) {
@@ -115,6 +116,7 @@ final class Constants {
     }
 
     /** Returns the name under which a constant is stored, or empty if the value is not a constant. */
+    @SuppressWarnings("ReferenceEquality") // A constant is recognized by its identity.
     Optional<String> nameOf(Object value) {
         for (Field holder : holders) {
             if (valueOf(holder) == value) {

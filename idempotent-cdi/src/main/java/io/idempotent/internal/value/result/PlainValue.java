@@ -84,6 +84,7 @@ sealed interface PlainValue {
             return restoresValues ? type.copy(value, hasPassed) : UNKNOWN;
         }
 
+        @SuppressWarnings("ReferenceEquality") // At least one of the two is null.
         private boolean isSame(@Nullable Object original, @Nullable Object copy) {
             return (original == null || copy == null) ? original == copy : type.isSame(original, copy);
         }

@@ -138,7 +138,7 @@ final class ResultClasses {
         }
         Constructor<?>[] declared = type.getDeclaredConstructors();
         Comparator<Constructor<?>> noParametersFirst = Comparator.comparing(each -> each.getParameterCount() > 0);
-        Comparator<Constructor<?>> longestFirst = Comparator.comparing(each -> -each.getParameterCount());
+        Comparator<Constructor<?>> longestFirst = Comparator.comparingInt(each -> -each.getParameterCount());
         return Arrays.stream(declared)
                 .filter(constructor -> !constructor.isSynthetic() || declared.length == 1)
                 .sorted(noParametersFirst.thenComparing(longestFirst).thenComparing(Constructor::toString))

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -140,6 +141,6 @@ final class SetPartners {
                 }
             }
         }
-        return values;
+        return Collections.unmodifiableList(values);
     }
 }

@@ -106,6 +106,7 @@ public class EarRoot implements Extension {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // A class loader equals only itself.
     void addBeans(@Observes AfterTypeDiscovery types, BeanManager container) throws ClassNotFoundException {
         if (discovered.stream().anyMatch(type -> type.getClassLoader() != EarRoot.class.getClassLoader())) {
             return; // Add nothing: a WAR has its own copy of these beans.

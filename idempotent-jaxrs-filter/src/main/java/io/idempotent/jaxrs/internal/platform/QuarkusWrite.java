@@ -132,6 +132,7 @@ final class QuarkusWrite {
      * {@code isWriteable} method. The writers that it skipped come first, because they may still accept the entity
      * through Quarkus's own overload of {@code isWriteable}.
      */
+    @SuppressWarnings("ReferenceEquality") // An equal instance is still another one.
     private List<?> collectCandidates() {
         MediaType mediaType = mediaType().orElse(null);
         List<MessageBodyWriter<Object>> all =
@@ -212,6 +213,7 @@ final class QuarkusWrite {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // An equal instance is still another one.
     private @Nullable Object invokeOnConnection(Object self, Method method, Object[] arguments) throws IOException {
         Optional<byte[]> whole = QuarkusResponse.wholeBody(method, arguments);
         if (whole.isPresent()) {

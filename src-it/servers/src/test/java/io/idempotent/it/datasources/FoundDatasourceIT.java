@@ -17,11 +17,11 @@ import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.GlassFishServer;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.OpenLibertyServer;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.TestDatabase;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
@@ -65,22 +65,22 @@ class FoundDatasourceIT {
 
     @Test
     void payara() throws Exception {
-        play(new PayaraMicroServer("Payara found", "payara-micro", Jdk.from(17)), List.of());
+        play(new PayaraMicroServer("Payara found", Payara.V7), List.of());
     }
 
     @Test
     void glassFish() throws Exception {
-        play(new GlassFishServer("GlassFish found", Jdk.from(17)), List.of(ear()));
+        play(new GlassFishServer("GlassFish found"), List.of(ear()));
     }
 
     @Test
     void wildFly() throws Exception {
-        play(new WildFlyServer("WildFly found", "wildfly", Jdk.from(17)), List.of(ear()));
+        play(new WildFlyServer("WildFly found", "wildfly"), List.of(ear()));
     }
 
     @Test
     void openLiberty() throws Exception {
-        play(new OpenLibertyServer("Liberty found", Jdk.from(17)), List.of());
+        play(new OpenLibertyServer("Liberty found"), List.of());
     }
 
     private static void play(ServerProcess server, List<Deployment> ears) throws Exception {

@@ -22,6 +22,7 @@ import java.util.function.Function;
 import io.idempotent.it.scenarios.lending.Lending;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.QuarkusServer;
@@ -31,7 +32,6 @@ import io.idempotent.testing.BrokenCommits;
 import io.idempotent.testing.ConcurrentCalls;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.FaultProxy;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.TestDatabase;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
@@ -108,17 +108,17 @@ class SeveralDatasourcesIT {
         // The archive has an XA pool, which can lose a commit.
         environment.put("IDEMPOTENT_SUPPRESS_CHECKS", "*:760");
         environment.put("QUARKUS_DATASOURCE_LOANS_JDBC_URL", loans.url());
-        return new QuarkusServer("Quarkus datasources " + node, Jdk.from(17), "datasources");
+        return new QuarkusServer("Quarkus datasources " + node, "datasources");
     }
 
     @Test
     void payara() throws Exception {
-        playWithWar(node -> new PayaraMicroServer("Payara datasources " + node, "payara-micro", Jdk.from(17)), "jdbc/");
+        playWithWar(node -> new PayaraMicroServer("Payara datasources " + node, Payara.V7), "jdbc/");
     }
 
     @Test
     void wildFly() throws Exception {
-        playWithWar(node -> new WildFlyServer("WildFly datasources " + node, "wildfly", Jdk.from(17)), "java:/jdbc/");
+        playWithWar(node -> new WildFlyServer("WildFly datasources " + node, "wildfly"), "java:/jdbc/");
     }
 
     private void playWithWar(Function<String, ServerProcess> servers, String prefix) throws Exception {

@@ -16,12 +16,12 @@ import io.idempotent.it.scenarios.added.ProducedExtensions;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.OpenLibertyServer;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.Eventually;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
@@ -42,9 +42,9 @@ class ApplicationBeansIT {
 
     static Stream<ServerProcess> serversWithWeld() {
         return Stream.of(
-                new PayaraMicroServer("Payara beans", "payara-micro", Jdk.from(17)),
-                new WildFlyServer("WildFly beans", "wildfly", Jdk.from(17)),
-                new OpenLibertyServer("Open Liberty beans", Jdk.from(17)));
+                new PayaraMicroServer("Payara beans", Payara.V7),
+                new WildFlyServer("WildFly beans", "wildfly"),
+                new OpenLibertyServer("Open Liberty beans"));
     }
 
     @ParameterizedTest
@@ -105,7 +105,7 @@ class ApplicationBeansIT {
     @ValueSource(strings = {"existing-with-library", "existing-with-redisson"})
     void quarkus(String module) {
         try (RedisProcess redis = RedisProcess.started();
-                ServerProcess server = new QuarkusServer("Quarkus beans " + module, Jdk.from(17), module)) {
+                ServerProcess server = new QuarkusServer("Quarkus beans " + module, module)) {
             Deployment program = new Deployment("", Path.of(""), READY);
             server.start(
                     Map.of("TEST_REDIS", redis.address(), "IDEMPOTENT_RECONCILE_INTERVAL", "1s"), List.of(program));

@@ -13,7 +13,6 @@ import io.idempotent.it.lookup.Selection;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerProcess;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +26,7 @@ class BeanLookupIT {
     void quarkus(Selection selection) {
         String module = selection.choosesAlternative() ? "lookup-alternatives" : "lookup";
         try (RedisProcess redis = RedisProcess.started();
-                ServerProcess server = new QuarkusServer("Quarkus lookup " + selection, Jdk.from(17), module)) {
+                ServerProcess server = new QuarkusServer("Quarkus lookup " + selection, module)) {
             Map<String, String> environment = new HashMap<>(Map.of("SELECTION", selection.name(), "PROVIDER", "live"));
             LookupCheck.settings(redis)
                     .forEach((name, value) ->

@@ -18,11 +18,11 @@ import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.GlassFishServer;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.OpenLibertyServer;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
@@ -72,7 +72,7 @@ class ExistingApplicationIT {
     @Test
     void payara() {
         LiveInstances instances = new LiveInstances();
-        try (ServerProcess server = new PayaraMicroServer("Payara existing", "payara-micro", Jdk.from(17))) {
+        try (ServerProcess server = new PayaraMicroServer("Payara existing", Payara.V7)) {
             assertAll(() -> startAndCompare(server, instances.war), () -> instances.assertOn(server));
         }
     }
@@ -84,7 +84,7 @@ class ExistingApplicationIT {
         Deployment undecided = withRedisson(
                 "undecided",
                 webXml.replaceAll("<!--.*-->", "").replaceAll("(?s)<context-param>.*</context-param>", "<!-- $0 -->"));
-        try (WildFlyServer server = new WildFlyServer("WildFly existing", "wildfly", Jdk.from(17))) {
+        try (WildFlyServer server = new WildFlyServer("WildFly existing", "wildfly")) {
             startAndCompare(server, wantsJackson);
 
             assertThat(new Http(server.address(wantsJackson)).get("members")).contains("passwordHash");
@@ -96,7 +96,7 @@ class ExistingApplicationIT {
     void wildFly_withoutTheHttpModule_alsoRejectsTheSwitch() throws IOException {
         Libraries withRedisson = Libraries.ofSample("(?!idempotent-jaxrs).*");
         WebArchive war = war("core", withRedisson, "idempotent.redis.address=" + redis.address());
-        try (WildFlyServer server = new WildFlyServer("WildFly core", "wildfly", Jdk.from(17))) {
+        try (WildFlyServer server = new WildFlyServer("WildFly core", "wildfly")) {
             server.start(
                     Map.of(),
                     List.of(Deployment.of(
@@ -115,7 +115,7 @@ class ExistingApplicationIT {
                 Deployment.of("alone", ShrinkWrap.create(WebArchive.class).addClass(JacksonUsers.class), ready);
         Deployment right = withRedisson("right", webXml.replace(">false<", ">true<"), JacksonUsers.class, ready);
         Deployment wrong = withRedisson("wrong", webXml, JacksonUsers.class, ready);
-        try (WildFlyServer server = new WildFlyServer("WildFly with Jackson", "wildfly", Jdk.from(17))) {
+        try (WildFlyServer server = new WildFlyServer("WildFly with Jackson", "wildfly")) {
             server.start(Map.of(), List.of(alone, right, wrong));
 
             for (Deployment war : List.of(alone, right)) {
@@ -133,14 +133,14 @@ class ExistingApplicationIT {
 
     @Test
     void openLiberty() {
-        try (ServerProcess server = new OpenLibertyServer("Open Liberty existing", Jdk.from(17))) {
+        try (ServerProcess server = new OpenLibertyServer("Open Liberty existing")) {
             startAndCompare(server);
         }
     }
 
     @Test
     void glassFish() {
-        try (ServerProcess server = new GlassFishServer("GlassFish existing", Jdk.from(17))) {
+        try (ServerProcess server = new GlassFishServer("GlassFish existing")) {
             server.start(Map.of(), providers.wars);
             providers.assertOn(server);
         }
@@ -148,11 +148,9 @@ class ExistingApplicationIT {
 
     @Test
     void quarkus() {
-        try (ServerProcess alone = new QuarkusServer("Quarkus existing", Jdk.from(17), "existing");
-                ServerProcess withLibrary =
-                        new QuarkusServer("Quarkus library", Jdk.from(17), "existing-with-library");
-                ServerProcess withRedisson =
-                        new QuarkusServer("Quarkus Redisson", Jdk.from(17), "existing-with-redisson")) {
+        try (ServerProcess alone = new QuarkusServer("Quarkus existing", "existing");
+                ServerProcess withLibrary = new QuarkusServer("Quarkus library", "existing-with-library");
+                ServerProcess withRedisson = new QuarkusServer("Quarkus Redisson", "existing-with-redisson")) {
             Deployment program = new Deployment("", Path.of(""), READY);
             List<ServerProcess> servers = List.of(alone, withLibrary, withRedisson);
             servers.forEach(server -> server.start(Map.of("TEST_REDIS", redis.address()), List.of(program)));

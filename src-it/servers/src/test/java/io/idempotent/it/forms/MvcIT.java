@@ -10,10 +10,10 @@ import java.util.concurrent.CompletableFuture;
 
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.ServerProcess;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.TestDatabase;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
@@ -38,7 +38,7 @@ class MvcIT {
 
     @BeforeAll
     static void start() {
-        server = new PayaraMicroServer("Payara Micro 6 MVC", "payara-micro", Jdk.from(17));
+        server = new PayaraMicroServer("Payara Micro 6 MVC", Payara.V6);
         String datasource = server.provide(Pool.of(TestDatabase.POSTGRESQL, false, true));
         WebArchive war = TestArchives.war(
                         Libraries.own(), "idempotent.datasource=" + datasource, "idempotent.http.allow-anonymous=true")

@@ -21,13 +21,13 @@ import io.idempotent.it.server.GlassFishServer;
 import io.idempotent.it.server.HelidonServer;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.OpenLibertyServer;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.Eventually;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,8 +59,7 @@ class DuplicateMomentsIT {
     @Tag("slow")
     @Tag("smoke")
     void sampleOnPayara() throws SQLException {
-        try (ServerProcess server =
-                new PayaraMicroServer("Payara Micro 6 moments sample", "payara-micro", Jdk.from(17))) {
+        try (ServerProcess server = new PayaraMicroServer("Payara Micro moments sample", Payara.V7)) {
             Installation only = install(server, Pool.of(POSTGRESQL, false, false), 17, war -> war);
             assertNoBreach(server, Map.of(), List.of(only));
         }
@@ -69,15 +68,14 @@ class DuplicateMomentsIT {
     @Test
     @Tag("slow")
     void payara6() throws SQLException {
-        runOnEachPool(new PayaraMicroServer("Payara Micro 6 moments", "payara-micro", Jdk.from(17)), 1);
+        runOnEachPool(new PayaraMicroServer("Payara Micro 6 moments", Payara.V6), 1);
     }
 
     /** The library cannot take JPA's connection here. Its write during the commit must still need no idle one. */
     @Test
     @Tag("slow")
     void fullPoolBehindABean_onPayara() throws SQLException {
-        try (ServerProcess server =
-                new PayaraMicroServer("Payara Micro 6 moments bean", "payara-micro", Jdk.from(17))) {
+        try (ServerProcess server = new PayaraMicroServer("Payara Micro 6 moments bean", Payara.V6)) {
             Installation all = install(
                     server,
                     Pool.of(POSTGRESQL, false, false),
@@ -90,35 +88,32 @@ class DuplicateMomentsIT {
     @Test
     @Tag("slow")
     void wildFly() throws SQLException {
-        runOnEachPool(new WildFlyServer("WildFly moments", "wildfly", Jdk.from(17)), 1);
+        runOnEachPool(new WildFlyServer("WildFly moments", "wildfly"), 1);
     }
 
     @Test
     @Tag("slow")
     void payara7() throws SQLException {
-        runOnEachPool(new PayaraMicroServer("Payara Micro 7 moments", "payara-micro-7", Jdk.from(21)), 3);
+        runOnEachPool(new PayaraMicroServer("Payara Micro 7 moments", Payara.V7), 3);
     }
 
     @Test
     @Tag("slow")
     void glassFish() throws SQLException {
-        runOnEachPool(new GlassFishServer("GlassFish moments", Jdk.from(17)), 3);
+        runOnEachPool(new GlassFishServer("GlassFish moments"), 3);
     }
 
     @Test
     @Tag("slow")
     void openLiberty() throws SQLException {
-        runOnEachPool(new OpenLibertyServer("Open Liberty moments", Jdk.from(17)), 3);
+        runOnEachPool(new OpenLibertyServer("Open Liberty moments"), 3);
     }
 
     @Test
     @Tag("slow")
     void quarkus() throws SQLException {
         String url = POSTGRESQL.newUrl();
-        runProgram(
-                new QuarkusServer("Quarkus moments", Jdk.from(17), "tasks"),
-                url,
-                Map.of("QUARKUS_DATASOURCE_JDBC_URL", url));
+        runProgram(new QuarkusServer("Quarkus moments", "tasks"), url, Map.of("QUARKUS_DATASOURCE_JDBC_URL", url));
     }
 
     /** This program has the other scenarios, too, and so Redis, a logged-in user, a {@code PrincipalResolver} and a declared filter. */

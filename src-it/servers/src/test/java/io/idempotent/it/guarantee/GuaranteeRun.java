@@ -30,7 +30,6 @@ import io.idempotent.it.server.ServerProcess;
 import io.idempotent.testing.RedisProcess;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * Checks the guarantee in several deployments on one server. {@code -Dguarantee.pool} and {@code -Dguarantee.only} take
@@ -64,7 +63,6 @@ final class GuaranteeRun {
     }
 
     GuaranteeRun(ServerProcess server, ServerLimit... limits) {
-        assumeTrue(server.missing().isEmpty(), server.missing());
         this.server = server;
         this.limits = List.of(limits);
     }

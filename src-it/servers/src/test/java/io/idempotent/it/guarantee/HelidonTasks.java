@@ -46,7 +46,7 @@ final class HelidonTasks {
                     "DATABASE_URL", database.url(),
                     "IDEMPOTENT_REDIS_ADDRESS", redis.address(),
                     "IDEMPOTENT_HTTP_REPEATABLE_PROVIDERS", ExactReplayIT.REPEATABLE_PROVIDERS);
-            trial.run(new HelidonServer("Helidon MP " + name, Jdk.from(21), jars), database.url(), settings);
+            trial.run(new HelidonServer("Helidon MP " + name, jars), database.url(), settings);
         } finally {
             database.process().close();
         }
@@ -79,23 +79,15 @@ final class HelidonTasks {
         return TestArchives.write(jar, BuildOutputs.newDirectory("wars").resolve("tasks.jar"));
     }
 
-    /** Helidon's classes need a newer compiler than the build has. */
+    /** Helidon's classes are not on the class path of the tests. */
     private static Path compileSnippet() throws IOException {
         Path classes = BuildOutputs.newDirectory("compiled");
         Path source = Release.project().resolve("docs/snippets/HelidonJpaPool.java");
         String classPath = BuildOutputs.program(JPA_LIBRARIES) + "/*" + File.pathSeparator
                 + BuildOutputs.program("helidon/target/libraries") + "/*";
-        String compiler = Jdk.from(21).orElseThrow().program("javac");
+        String compiler = Jdk.own().program("javac");
         Process javac = new ProcessBuilder(
-                        compiler,
-                        "--release",
-                        "21",
-                        "-proc:none",
-                        "-cp",
-                        classPath,
-                        "-d",
-                        classes.toString(),
-                        source.toString())
+                        compiler, "-proc:none", "-cp", classPath, "-d", classes.toString(), source.toString())
                 .redirectErrorStream(true)
                 .start();
         String messages = new String(javac.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -22,11 +22,11 @@ import io.idempotent.it.server.GlassFishServer;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.LeakReport;
 import io.idempotent.it.server.OpenLibertyServer;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraAutodeployServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.Eventually;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.AfterEach;
@@ -66,27 +66,27 @@ class RedeployIT {
 
     @Test
     void payara6() throws SQLException {
-        runOn(new PayaraAutodeployServer("Payara 6 redeploy"));
+        runOn(new PayaraAutodeployServer("Payara 6 redeploy", Payara.V6));
     }
 
     @Test
     void payara7() throws SQLException {
-        runOn(new PayaraAutodeployServer("Payara 7 redeploy", "payara-micro-7", Jdk.from(21)));
+        runOn(new PayaraAutodeployServer("Payara 7 redeploy", Payara.V7));
     }
 
     @Test
     void glassFish() throws SQLException {
-        runOn(new GlassFishServer("GlassFish redeploy", Jdk.from(17)));
+        runOn(new GlassFishServer("GlassFish redeploy"));
     }
 
     @Test
     void wildFly() throws SQLException {
-        runOn(new WildFlyServer("WildFly redeploy", "wildfly", Jdk.from(17)));
+        runOn(new WildFlyServer("WildFly redeploy", "wildfly"));
     }
 
     @Test
     void openLiberty() throws SQLException {
-        runOn(new OpenLibertyServer("Open Liberty redeploy", Jdk.from(17), LIBERTY_METRICS));
+        runOn(new OpenLibertyServer("Open Liberty redeploy", LIBERTY_METRICS));
     }
 
     private void runOn(DroppingServer server) throws SQLException {

@@ -13,11 +13,11 @@ import io.idempotent.it.guarantee.kit.Program;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.OpenLibertyServer;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,18 +29,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RetriesIT {
     @Test
     void payara() {
-        assertOnEachDatabase(new PayaraMicroServer("Payara Micro 6 kit", "payara-micro", Jdk.from(17)));
+        assertOnEachDatabase(new PayaraMicroServer("Payara Micro 6 kit", Payara.V6));
     }
 
     @Test
     void wildFly() {
-        assertOnEachDatabase(new WildFlyServer("WildFly kit", "wildfly", Jdk.from(17)));
+        assertOnEachDatabase(new WildFlyServer("WildFly kit", "wildfly"));
     }
 
     /** On this server, JPA updates its shared cache in a late callback, which tasks must wait for. */
     @Test
     void openLiberty() {
-        ServerProcess server = new OpenLibertyServer("Open Liberty kit", Jdk.from(17));
+        ServerProcess server = new OpenLibertyServer("Open Liberty kit");
         assertVerdicts(
                 server, write("postgresql", new GuaranteeWar(server, Pool.of(TestDatabase.POSTGRESQL, false, false))));
     }

@@ -15,6 +15,7 @@ import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.GlassFishServer;
 import io.idempotent.it.server.HelidonServer;
 import io.idempotent.it.server.OpenLibertyServer;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.QuarkusServer;
@@ -22,7 +23,6 @@ import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Jars;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.Order;
@@ -50,7 +50,7 @@ class ServerGuaranteeIT {
 
     @Test
     void payara6() throws Exception {
-        ServerProcess server = new PayaraMicroServer("Payara Micro 6 guarantee", "payara-micro", Jdk.from(17));
+        ServerProcess server = new PayaraMicroServer("Payara Micro 6 guarantee", Payara.V6);
         GuaranteeRun run = onPayara(server);
 
         everyRoute(run);
@@ -65,7 +65,7 @@ class ServerGuaranteeIT {
     /** The library cannot replace Jersey's mapper for failed commits. Payara Micro then drops all WARs, so this one is alone. */
     @Test
     void payara6WithoutServiceLoading_failsTheDeployment() throws Exception {
-        try (ServerProcess server = new PayaraMicroServer("Payara Micro 6 no services", "payara-micro", Jdk.from(17))) {
+        try (ServerProcess server = new PayaraMicroServer("Payara Micro 6 no services", Payara.V6)) {
             Deployment war = new GuaranteeWar(server, Pool.of(POSTGRESQL, false, true))
                     .with(Jars.jarOf(WithoutServices.class), ".*/WithoutServices.*")
                     .write("no-services", "api/ready");
@@ -80,25 +80,23 @@ class ServerGuaranteeIT {
     @Test
     void wildFly() throws Exception {
         everyRoute(new GuaranteeRun(
-                new WildFlyServer("WildFly guarantee", "wildfly", Jdk.from(17)),
-                OBSERVER_JOINS_ENDED_TRANSACTION,
-                LOSES_COMMITS));
+                new WildFlyServer("WildFly guarantee", "wildfly"), OBSERVER_JOINS_ENDED_TRANSACTION, LOSES_COMMITS));
     }
 
     @Test
     void payara7() throws Exception {
-        sample(onPayara(new PayaraMicroServer("Payara Micro 7 guarantee", "payara-micro-7", Jdk.from(21))));
+        sample(onPayara(new PayaraMicroServer("Payara Micro 7 guarantee", Payara.V7)));
     }
 
     /** A pool without XA must validate its connections to survive a broken one, which only the server's pools can. */
     @Test
     void glassFish() throws Exception {
-        sample(onPayara(new GlassFishServer("GlassFish guarantee", Jdk.from(17))), Pool.of(POSTGRESQL, false, true));
+        sample(onPayara(new GlassFishServer("GlassFish guarantee")), Pool.of(POSTGRESQL, false, true));
     }
 
     @Test
     void openLiberty() throws Exception {
-        sample(new GuaranteeRun(new OpenLibertyServer("Open Liberty guarantee", Jdk.from(17))));
+        sample(new GuaranteeRun(new OpenLibertyServer("Open Liberty guarantee")));
     }
 
     /** Hibernate switches connections to the schema of its tenant, which does not have the business table. */
@@ -106,10 +104,7 @@ class ServerGuaranteeIT {
     @Tag("smoke")
     void quarkus() throws Exception {
         sampleOfProgram(
-                new GuaranteeRun(
-                        new QuarkusServer("Quarkus guarantee", Jdk.from(17)),
-                        NO_EJBS,
-                        OBSERVER_JOINS_ENDED_TRANSACTION),
+                new GuaranteeRun(new QuarkusServer("Quarkus guarantee"), NO_EJBS, OBSERVER_JOINS_ENDED_TRANSACTION),
                 Map.of(
                         "QUARKUS_DATASOURCE_JDBC_URL",
                         "jdbc:h2:mem:quarkus;DB_CLOSE_DELAY=-1;SCHEMA_SEARCH_PATH=PUBLIC"));
@@ -117,7 +112,7 @@ class ServerGuaranteeIT {
 
     @Test
     void helidon() throws Exception {
-        HelidonServer server = new HelidonServer("Helidon MP guarantee", Jdk.from(21), Jars.jarOf(Route.class));
+        HelidonServer server = new HelidonServer("Helidon MP guarantee", Jars.jarOf(Route.class));
         sampleOfProgram(new GuaranteeRun(server, NO_EJBS, NO_JPA, OBSERVER_JOINS_ENDED_TRANSACTION), Map.of());
     }
 

@@ -12,11 +12,11 @@ import java.util.concurrent.TimeUnit;
 import io.idempotent.it.server.BuildOutputs;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.Jars;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
 import io.idempotent.testkit.Retries;
@@ -34,13 +34,12 @@ class SessionBeanVerdictsIT {
 
     @Test
     void payara() throws Exception {
-        assertEqualVerdicts(
-                new PayaraMicroServer("Payara Micro 6 verdicts", "payara-micro", Jdk.from(17)), "eclipselink");
+        assertEqualVerdicts(new PayaraMicroServer("Payara Micro 6 verdicts", Payara.V6), "eclipselink");
     }
 
     @Test
     void wildFly() throws Exception {
-        assertEqualVerdicts(new WildFlyServer("WildFly verdicts", "wildfly", Jdk.from(17)), "hibernate");
+        assertEqualVerdicts(new WildFlyServer("WildFly verdicts", "wildfly"), "hibernate");
     }
 
     private static void assertEqualVerdicts(ServerProcess server, String provider) throws Exception {

@@ -21,13 +21,13 @@ import io.idempotent.it.server.DroppingServer;
 import io.idempotent.it.server.GlassFishServer;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.OpenLibertyServer;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraAutodeployServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.Eventually;
-import io.idempotent.testing.Jdk;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,18 +62,18 @@ class TransactionEndsIT {
 
     @Test
     void payara6() throws Exception {
-        runOn(new PayaraAutodeployServer("Payara 6 ends"), war -> war);
+        runOn(new PayaraAutodeployServer("Payara 6 ends", Payara.V6), war -> war);
     }
 
     @Test
     void payara6WithHibernate() throws Exception {
-        runOn(new PayaraAutodeployServer("Payara 6 Hibernate ends"), GuaranteeWar::withHibernate);
+        runOn(new PayaraAutodeployServer("Payara 6 Hibernate ends", Payara.V6), GuaranteeWar::withHibernate);
     }
 
     @Test
     void payara6WithHibernateAndXa() throws Exception {
         runOn(
-                new PayaraAutodeployServer("Payara 6 XA ends"),
+                new PayaraAutodeployServer("Payara 6 XA ends", Payara.V6),
                 GuaranteeWar::withHibernate,
                 List.of(),
                 Pool.of(POSTGRESQL, true, true));
@@ -81,29 +81,27 @@ class TransactionEndsIT {
 
     @Test
     void payara7() throws Exception {
-        runOn(new PayaraAutodeployServer("Payara 7 ends", "payara-micro-7", Jdk.from(21)), war -> war);
+        runOn(new PayaraAutodeployServer("Payara 7 ends", Payara.V7), war -> war);
     }
 
     @Test
     void payara7WithHibernate() throws Exception {
-        runOn(
-                new PayaraAutodeployServer("Payara 7 Hibernate ends", "payara-micro-7", Jdk.from(21)),
-                GuaranteeWar::withHibernate);
+        runOn(new PayaraAutodeployServer("Payara 7 Hibernate ends", Payara.V7), GuaranteeWar::withHibernate);
     }
 
     @Test
     void wildFly() throws Exception {
-        runOn(new WildFlyServer("WildFly ends", "wildfly", Jdk.from(17)), war -> war);
+        runOn(new WildFlyServer("WildFly ends", "wildfly"), war -> war);
     }
 
     @Test
     void glassFish() throws Exception {
-        runOn(new GlassFishServer("GlassFish ends", Jdk.from(17)), war -> war);
+        runOn(new GlassFishServer("GlassFish ends"), war -> war);
     }
 
     @Test
     void openLiberty() throws Exception {
-        runOn(new OpenLibertyServer("Open Liberty ends", Jdk.from(17)), war -> war);
+        runOn(new OpenLibertyServer("Open Liberty ends"), war -> war);
     }
 
     @Test
@@ -111,7 +109,7 @@ class TransactionEndsIT {
         String url = POSTGRESQL.newUrl();
         Map<String, String> settings = Map.of(
                 "QUARKUS_DATASOURCE_JDBC_URL", url, "QUARKUS_DATASOURCE_JDBC_MAX_SIZE", String.valueOf(PROGRAM_POOL));
-        runProgram(new QuarkusServer("Quarkus ends", Jdk.from(17), "tasks"), url, settings);
+        runProgram(new QuarkusServer("Quarkus ends", "tasks"), url, settings);
     }
 
     @Test

@@ -23,11 +23,11 @@ import io.idempotent.it.server.BuildOutputs;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.DroppingServer;
 import io.idempotent.it.server.Http;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraAutodeployServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.Eventually;
-import io.idempotent.testing.Jdk;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -164,14 +164,14 @@ class UnharmedCallsIT {
     @Nested
     class OnPayara extends OnServer {
         OnPayara() {
-            super(new PayaraAutodeployServer("Payara 6 unharmed"), GuaranteeWar::withHibernate);
+            super(new PayaraAutodeployServer("Payara 6 unharmed", Payara.V6), GuaranteeWar::withHibernate);
         }
     }
 
     @Nested
     class OnWildFly extends OnServer {
         OnWildFly() {
-            super(new WildFlyServer("WildFly unharmed", "wildfly", Jdk.from(17)), war -> war);
+            super(new WildFlyServer("WildFly unharmed", "wildfly"), war -> war);
         }
 
         @Test

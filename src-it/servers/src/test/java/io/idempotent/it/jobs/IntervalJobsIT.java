@@ -33,13 +33,13 @@ import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.DroppingServer;
 import io.idempotent.it.server.H2Server;
 import io.idempotent.it.server.Http;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraAutodeployServer;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.it.shutdown.HeldRequests;
 import io.idempotent.testing.Eventually;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,7 +89,7 @@ class IntervalJobsIT {
     void quarkusScheduler() {
         try (RedisProcess redis = RedisProcess.started()) {
             play(
-                    node -> new QuarkusServer("Quarkus interval " + node, Jdk.from(17)),
+                    node -> new QuarkusServer("Quarkus interval " + node),
                     Applications.program().scenarios(),
                     "delayed",
                     Map.of(
@@ -113,7 +113,7 @@ class IntervalJobsIT {
     @Test
     void payara() {
         play(
-                node -> new PayaraAutodeployServer("Payara interval " + node),
+                node -> new PayaraAutodeployServer("Payara interval " + node, Payara.V7),
                 war().with(HeldObserver.class).write(),
                 "collect",
                 Map.of());
@@ -122,7 +122,7 @@ class IntervalJobsIT {
     @Test
     void wildFly() {
         play(
-                node -> new WildFlyServer("WildFly interval " + node, "wildfly", Jdk.from(17)),
+                node -> new WildFlyServer("WildFly interval " + node, "wildfly"),
                 war().with(HeldConsumer.class, HeldConsumer.Sender.class).write(),
                 "collect",
                 Map.of());

@@ -25,6 +25,7 @@ import io.idempotent.it.scenarios.ticks.TickLog;
 import io.idempotent.it.server.BuildOutputs;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.OpenLibertyServer;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.QuarkusServer;
@@ -32,7 +33,6 @@ import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.FaultProxy;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Signal;
 import io.idempotent.testing.TestDatabase;
 import io.idempotent.testing.archive.Libraries;
@@ -112,7 +112,7 @@ class JobOutagesIT {
 
     @Test
     void payara() throws Exception {
-        playWithEjbs(new PayaraMicroServer("Payara job outages", "payara-micro", Jdk.from(17)), Map.of());
+        playWithEjbs(new PayaraMicroServer("Payara job outages", Payara.V7), Map.of());
 
         assertThat(log()).contains("IDEMPOTENT-771 operation 'calendar'", "IDEMPOTENT-771 operation 'joining'");
         assertThat(runs("failing"))
@@ -128,14 +128,14 @@ class JobOutagesIT {
         assertThat(BuildOutputs.program("../docs/tasks/scheduled-jobs.md"))
                 .content()
                 .contains(RESCHEDULE);
-        deploy(new PayaraMicroServer("Payara failing job", "payara-micro", Jdk.from(17), RESCHEDULE), Map.of(), "one");
+        deploy(new PayaraMicroServer("Payara failing job", Payara.V7, RESCHEDULE), Map.of(), "one");
 
         await("the job runs after its failures", () -> !runs("failing").isEmpty());
     }
 
     @Test
     void wildFly() throws Exception {
-        playWithEjbs(new WildFlyServer("WildFly job outages", "wildfly", Jdk.from(17)), Map.of());
+        playWithEjbs(new WildFlyServer("WildFly job outages", "wildfly"), Map.of());
 
         assertThat(calls("interval"))
                 .as("calls whose next tick WildFly reports too late")
@@ -146,7 +146,7 @@ class JobOutagesIT {
     void openLiberty() throws Exception {
         Pool timers = Pool.of(TestDatabase.POSTGRESQL, true, true);
         playWithEjbs(
-                new OpenLibertyServer("Liberty job outages", Jdk.from(17), LIBERTY_XML.formatted(timers.urlInXml())),
+                new OpenLibertyServer("Liberty job outages", LIBERTY_XML.formatted(timers.urlInXml())),
                 Map.of("PERSISTENT_TIMER", "true"));
 
         assertThat(log()).contains("IDEMPOTENT-770 operation 'calendar'");
@@ -156,7 +156,7 @@ class JobOutagesIT {
     @Test
     void quarkus() throws Exception {
         for (String node : List.of("one", "two")) {
-            ServerProcess server = new QuarkusServer("Quarkus job outages " + node, Jdk.from(17), "jobs");
+            ServerProcess server = new QuarkusServer("Quarkus job outages " + node, "jobs");
             servers.add(server);
             server.start(
                     Map.of("QUARKUS_DATASOURCE_JDBC_URL", proxy.url(url)),

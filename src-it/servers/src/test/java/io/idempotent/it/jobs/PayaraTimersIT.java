@@ -7,14 +7,12 @@ import java.util.Map;
 
 import io.idempotent.it.archive.Applications;
 import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.ServerUnderTest;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Timers of EJBs on Payara, apart from its suite, which counts what is in Redis. */
 @Tag("slow")
@@ -25,9 +23,7 @@ class PayaraTimersIT {
         Deployment one = Applications.scenarios("payara-one", "scenarios-jobs.jar");
         Deployment two = Applications.scenarios("payara-two", "scenarios-jobs.jar");
         try (RedisProcess redis = RedisProcess.started();
-                ServerUnderTest server =
-                        new PayaraMicroServer("Payara Micro 6 with timers", "payara-micro", Jdk.from(17))) {
-            assumeTrue(server.missing().isEmpty(), server.missing());
+                ServerUnderTest server = new PayaraMicroServer("Payara Micro 6 with timers", Payara.V6)) {
             server.start(
                     Map.of(
                             "IDEMPOTENT_REDIS_ADDRESS",

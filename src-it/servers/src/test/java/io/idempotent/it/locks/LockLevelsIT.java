@@ -18,12 +18,12 @@ import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.GlassFishServer;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.OpenLibertyServer;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.TestDatabase;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
@@ -57,26 +57,24 @@ class LockLevelsIT {
 
     @Test
     void payara() throws Exception {
-        play(
-                new PayaraMicroServer("Payara levels", "payara-micro", Jdk.from(17)),
-                "transaction-isolation-level=read-committed");
+        play(new PayaraMicroServer("Payara levels", Payara.V7), "transaction-isolation-level=read-committed");
     }
 
     @Test
     void glassFish() throws Exception {
-        play(new GlassFishServer("GlassFish levels", Jdk.from(17)), "transaction-isolation-level=read-committed");
+        play(new GlassFishServer("GlassFish levels"), "transaction-isolation-level=read-committed");
     }
 
     @Test
     void wildFly() throws Exception {
         play(
-                new WildFlyServer("WildFly levels", "wildfly", Jdk.from(17)),
+                new WildFlyServer("WildFly levels", "wildfly"),
                 "<transaction-isolation>TRANSACTION_READ_COMMITTED</transaction-isolation>");
     }
 
     @Test
     void openLiberty() throws Exception {
-        play(new OpenLibertyServer("Liberty levels", Jdk.from(17)), "isolationLevel=\"TRANSACTION_READ_COMMITTED\"");
+        play(new OpenLibertyServer("Liberty levels"), "isolationLevel=\"TRANSACTION_READ_COMMITTED\"");
     }
 
     @ParameterizedTest
@@ -87,14 +85,14 @@ class LockLevelsIT {
         Map<String, String> environment = new HashMap<>(Map.of(nameAndValue[0], nameAndValue[1]));
         environment.put(
                 "QUARKUS_DATASOURCE_JDBC_URL", newPool("quarkus").url().replace("jdbc:mysql:", "jdbc:mariadb:"));
-        try (ServerProcess server = new QuarkusServer("Quarkus levels", Jdk.from(17), "locks")) {
+        try (ServerProcess server = new QuarkusServer("Quarkus levels", "locks")) {
             server.start(environment, List.of(program));
             assertRejected(
                     new Http(server.address(program)),
                     "quarkus.datasource.jdbc.transaction-isolation-level=read-committed");
         }
         environment.put("QUARKUS_DATASOURCE_JDBC_TRANSACTION_ISOLATION_LEVEL", "read-committed");
-        try (ServerProcess server = new QuarkusServer("Quarkus levels committed", Jdk.from(17), "locks")) {
+        try (ServerProcess server = new QuarkusServer("Quarkus levels committed", "locks")) {
             server.start(environment, List.of(program));
             assertRuns(new Http(server.address(program)));
         }

@@ -6,7 +6,6 @@ import io.idempotent.it.archive.Applications;
 import io.idempotent.it.archive.Ear;
 import io.idempotent.it.server.DroppingServer;
 import io.idempotent.it.server.GlassFishServer;
-import io.idempotent.testing.Jdk;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class GlassFishIT extends ServerSuite {
     GlassFishIT() {
-        super(new GlassFishServer("GlassFish", Jdk.from(17)), Applications.wars());
+        super(new GlassFishServer("GlassFish"), Applications.wars());
     }
 
     @Test

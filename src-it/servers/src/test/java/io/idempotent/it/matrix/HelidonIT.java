@@ -10,7 +10,6 @@ import io.idempotent.it.archive.Applications;
 import io.idempotent.it.server.BuildOutputs;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.HelidonServer;
-import io.idempotent.testing.Jdk;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -20,10 +19,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 @Tag("slow")
 class HelidonIT extends ServerSuite {
-    private static final int JDK = 21;
-
     HelidonIT() {
-        super(new HelidonServer("Helidon MP", Jdk.from(JDK)), Applications.program());
+        super(new HelidonServer("Helidon MP"), Applications.program());
     }
 
     /** In an observer of {@code Startup}. */
@@ -33,7 +30,7 @@ class HelidonIT extends ServerSuite {
     @Override
     void flyway() {
         for (String schema : List.of("validate", "none")) {
-            assertMigratesFirst(new HelidonServer("Helidon MP " + schema, Jdk.from(JDK)), schema, http -> {});
+            assertMigratesFirst(new HelidonServer("Helidon MP " + schema), schema, http -> {});
         }
     }
 
@@ -56,7 +53,7 @@ class HelidonIT extends ServerSuite {
     }
 
     private static void assertNotStarted(Map<String, String> environment, String message, Path... further) {
-        try (HelidonServer refused = new HelidonServer("Helidon MP refused", Jdk.from(JDK), further)) {
+        try (HelidonServer refused = new HelidonServer("Helidon MP refused", further)) {
             // Waits for the process to end: Helidon opens its port before CDI's last event, which checks an empty
             // database.
             Deployment neverReady = new Deployment("", Path.of(""), "no-such-path");

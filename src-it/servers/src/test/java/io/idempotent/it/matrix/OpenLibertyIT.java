@@ -4,7 +4,6 @@ package io.idempotent.it.matrix;
 
 import io.idempotent.it.archive.Applications;
 import io.idempotent.it.server.OpenLibertyServer;
-import io.idempotent.testing.Jdk;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -14,7 +13,7 @@ import org.junit.jupiter.api.Test;
 @Order(4)
 class OpenLibertyIT extends RedeploySuite {
     OpenLibertyIT() {
-        super(new OpenLibertyServer("Open Liberty", Jdk.from(17)), Applications.wars());
+        super(new OpenLibertyServer("Open Liberty"), Applications.wars());
     }
 
     @Test

@@ -3,13 +3,13 @@
 package io.idempotent.it.matrix;
 
 import io.idempotent.it.archive.Applications;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
-import io.idempotent.testing.Jdk;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")
 class PayaraMicro6IT extends ServerSuite {
     PayaraMicro6IT() {
-        super(new PayaraMicroServer("Payara Micro 6", "payara-micro", Jdk.from(17)), Applications.wars());
+        super(new PayaraMicroServer("Payara Micro 6", Payara.V6), Applications.wars());
     }
 }

@@ -5,8 +5,8 @@ package io.idempotent.it.matrix;
 import io.idempotent.it.archive.Applications;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
-import io.idempotent.testing.Jdk;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +21,7 @@ class PayaraMicro7IT extends ServerSuite {
 
     PayaraMicro7IT() {
         super(
-                new PayaraMicroServer("Payara Micro 7", "payara-micro-7", Jdk.from(21)),
+                new PayaraMicroServer("Payara Micro 7", Payara.V7),
                 Applications.wars().and(WRONG, RIGHT));
     }
 

@@ -21,7 +21,6 @@ import io.idempotent.it.server.Http;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.testing.Dashboards;
 import io.idempotent.testing.Eventually;
-import io.idempotent.testing.Jdk;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -38,7 +37,7 @@ class QuarkusIT extends ServerSuite {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     QuarkusIT() {
-        super(new QuarkusServer("Quarkus", Jdk.from(17)), Applications.program());
+        super(new QuarkusServer("Quarkus"), Applications.program());
     }
 
     /** In a {@code @Startup} bean. Tenants change the schemas of the pool's connections, so they get one of these processes. */
@@ -48,8 +47,8 @@ class QuarkusIT extends ServerSuite {
     @Override
     @Tag("full-only")
     void flyway() {
-        assertMigratesFirst(new QuarkusServer("Quarkus validate", Jdk.from(17)), "validate", SchemaPerTenant::play);
-        assertMigratesFirst(new QuarkusServer("Quarkus none", Jdk.from(17)), "none", http -> {});
+        assertMigratesFirst(new QuarkusServer("Quarkus validate"), "validate", SchemaPerTenant::play);
+        assertMigratesFirst(new QuarkusServer("Quarkus none"), "none", http -> {});
     }
 
     @Test
@@ -58,7 +57,7 @@ class QuarkusIT extends ServerSuite {
     @Tag("full-only")
     void sameResponsesWithJackson() {
         String[] methods = {"secured", "list", "response", "rest", "mapper"};
-        try (QuarkusServer jackson = new QuarkusServer("Quarkus Jackson", Jdk.from(17), "jackson")) {
+        try (QuarkusServer jackson = new QuarkusServer("Quarkus Jackson", "jackson")) {
             jackson.start(
                     Map.of("IDEMPOTENT_REDIS_ADDRESS", redis().address(), "IDEMPOTENT_REDIS_TIMEOUT", "PT5S"),
                     Applications.program().all());
@@ -89,7 +88,7 @@ class QuarkusIT extends ServerSuite {
     @Order(6)
     @DisplayName("settings from a run-time source")
     void runTimeSettings() {
-        try (QuarkusServer configured = new QuarkusServer("Quarkus settings", Jdk.from(17))) {
+        try (QuarkusServer configured = new QuarkusServer("Quarkus settings")) {
             configured.start(
                     Map.of("IDEMPOTENT_REDIS_ADDRESS", redis().address(), "SECRET_STORE", RunTimeSettings.SETTINGS),
                     Applications.program().all());

@@ -86,7 +86,6 @@ public abstract class ServerSuite implements Reported {
 
     @BeforeAll
     void start() {
-        assumeTrue(server.missing().isEmpty(), server.missing());
         // Patient, since a machine that runs many servers may pause.
         Map<String, String> environment = Map.of(
                 "IDEMPOTENT_REDIS_ADDRESS",

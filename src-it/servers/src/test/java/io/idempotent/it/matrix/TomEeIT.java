@@ -12,7 +12,6 @@ import io.idempotent.it.server.Http;
 import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.it.server.TomEeServer;
 import io.idempotent.testing.Eventually;
-import io.idempotent.testing.Jdk;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -30,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class TomEeIT implements Reported {
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
-    private final TomEeServer server = new TomEeServer("TomEE", Jdk.from(17));
+    private final TomEeServer server = new TomEeServer("TomEE");
     private final Measured measured = new Measured();
     private final Deployment scenarios = Applications.unsupported("scenarios");
 

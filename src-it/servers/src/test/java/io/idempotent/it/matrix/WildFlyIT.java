@@ -33,7 +33,6 @@ import io.idempotent.it.server.Http;
 import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.spi.TenantResolver;
 import io.idempotent.testing.Eventually;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Page;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.JavaArchive;
@@ -71,7 +70,7 @@ class WildFlyIT extends RedeploySuite {
             """.formatted(SchemaConnections.class.getName(), RequestTenant.class.getName());
 
     WildFlyIT() {
-        super(new WildFlyServer("WildFly", "wildfly", Jdk.from(17)), Applications.wars());
+        super(new WildFlyServer("WildFly", "wildfly"), Applications.wars());
     }
 
     @Test

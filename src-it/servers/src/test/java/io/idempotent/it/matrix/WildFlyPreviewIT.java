@@ -14,7 +14,6 @@ import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.it.server.WildFlyServer;
-import io.idempotent.testing.Jdk;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -30,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(MatrixReport.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WildFlyPreviewIT implements Reported {
-    private final WildFlyServer server = new WildFlyServer("WildFly Preview", "wildfly-preview", Jdk.from(21));
+    private final WildFlyServer server = new WildFlyServer("WildFly Preview", "wildfly-preview");
     private final Measured measured = new Measured();
     private final Deployment bookings = JakartaData.BY_HIBERNATE.annotatedCaller();
 
@@ -46,7 +45,6 @@ class WildFlyPreviewIT implements Reported {
 
     @BeforeAll
     void start() {
-        assertThat(server.missing()).isEmpty();
         measured.start(() -> server.start(Map.of(), List.of(bookings)));
     }
 

@@ -16,7 +16,6 @@ import io.idempotent.it.server.H2Server;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.testing.Eventually;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Page;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterEach;
@@ -143,7 +142,7 @@ class KafkaIT {
     }
 
     private QuarkusServer node(String member, String group) {
-        QuarkusServer node = new QuarkusServer("Kafka consumer " + member, Jdk.from(17));
+        QuarkusServer node = new QuarkusServer("Kafka consumer " + member);
         started.push(node::close);
         StringBuilder options = new StringBuilder("-XX:TieredStopAtLevel=1");
         settings.put(CHANNEL + "client.id", member);

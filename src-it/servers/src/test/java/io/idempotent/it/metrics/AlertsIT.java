@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import io.idempotent.it.archive.shop.Shop;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.testing.Eventually;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Page;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.archive.Libraries;
@@ -37,8 +37,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 class AlertsIT {
     private static final int FIRST_CALLS = 5;
 
-    private final ServerProcess first = new PayaraMicroServer("Payara alerts one", "payara-micro", Jdk.from(17));
-    private final ServerProcess second = new PayaraMicroServer("Payara alerts two", "payara-micro", Jdk.from(17));
+    private final ServerProcess first = new PayaraMicroServer("Payara alerts one", Payara.V7);
+    private final ServerProcess second = new PayaraMicroServer("Payara alerts two", Payara.V7);
     private final Panels panels;
     private final Panels payments;
     private final List<Http> nodes = new ArrayList<>();

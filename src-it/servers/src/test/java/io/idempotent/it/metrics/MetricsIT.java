@@ -17,12 +17,12 @@ import io.idempotent.it.server.DroppingServer;
 import io.idempotent.it.server.HelidonServer;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.OpenLibertyServer;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraAutodeployServer;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.Eventually;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Page;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.archive.Libraries;
@@ -36,7 +36,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** With the manual's settings, each runtime exposes the metrics under the names that the alerts ask for. */
 @Tag("slow")
@@ -51,7 +50,7 @@ class MetricsIT {
     @Test
     void payara6() throws Exception {
         try (OtlpReceiver collector = new OtlpReceiver();
-                DroppingServer server = new PayaraAutodeployServer("Payara 6 metrics")) {
+                DroppingServer server = new PayaraAutodeployServer("Payara 6 metrics", Payara.V6)) {
             Deployment shop = Deployment.of("shop", createWar(collector.settings()), Till.READY);
             server.start(OtlpReceiver.environment(), List.of(shop));
             assertPublishes(server, shop, "shop");
@@ -66,8 +65,7 @@ class MetricsIT {
     @Test
     void payara7() throws IOException {
         try (OtlpReceiver collector = new OtlpReceiver();
-                ServerProcess server = new PayaraMicroServer("Payara 7 metrics", "payara-micro-7", Jdk.from(21))) {
-            assumeTrue(server.missing().isEmpty(), server.missing());
+                ServerProcess server = new PayaraMicroServer("Payara 7 metrics", Payara.V7)) {
             Deployment shop = Deployment.of("shop", createWar(collector.settings()), Till.READY);
             server.start(OtlpReceiver.environment(), List.of(shop));
             assertPublishes(server, shop, "shop");
@@ -78,7 +76,7 @@ class MetricsIT {
     @Test
     void openLiberty() throws Exception {
         String elements = ManualSettings.findBlock("operations/monitoring.md", "xml", "mpMetrics");
-        try (DroppingServer server = new OpenLibertyServer("Liberty metrics", Jdk.from(17), elements)) {
+        try (DroppingServer server = new OpenLibertyServer("Liberty metrics", elements)) {
             Deployment shop = Deployment.of("shop", createWar(""), Till.READY);
             server.start(Map.of(), List.of(shop));
             assertPublishes(server, shop, "shop");
@@ -93,7 +91,7 @@ class MetricsIT {
         // A poll before the application's start would register Liberty's own HTTP timer without the application's tag.
         // Liberty would then fail every later request, so this filter turns that timer off.
         elements += "<monitor filter='JVM'/>";
-        try (ServerProcess server = new OpenLibertyServer("Liberty named metrics", Jdk.from(17), elements)) {
+        try (ServerProcess server = new OpenLibertyServer("Liberty named metrics", elements)) {
             Deployment shop = Deployment.of("shop", createWar("mp.metrics.appName=store"), Till.READY);
             server.start(Map.of(), List.of(shop));
             Eventually.holds(LIMIT, () -> server.log().contains("IDEMPOTENT-862"));
@@ -111,8 +109,7 @@ class MetricsIT {
                 .addAsResource(TestArchives.settings(ManualSettings.microProfileMetrics()), TestArchives.SETTINGS);
         Path jar = TestArchives.write(till, BuildOutputs.newDirectory("wars").resolve("till.jar"));
         try (RedisProcess redis = RedisProcess.started();
-                ServerProcess server = new HelidonServer("Helidon metrics", Jdk.from(21), jar)) {
-            assumeTrue(server.missing().isEmpty(), server.missing());
+                ServerProcess server = new HelidonServer("Helidon metrics", jar)) {
             Deployment program = new Deployment("", Path.of(""), Till.READY);
             server.start(Map.of("IDEMPOTENT_REDIS_ADDRESS", redis.address()), List.of(program));
             // Helidon opens its port before the application's migrations have run.
@@ -124,7 +121,7 @@ class MetricsIT {
 
     @Test
     void wildFly_hasNoSuchApi_andStartsWithAWarning() throws IOException {
-        try (ServerProcess server = new WildFlyServer("WildFly metrics", "wildfly", Jdk.from(17))) {
+        try (ServerProcess server = new WildFlyServer("WildFly metrics", "wildfly")) {
             Deployment shop = Deployment.of("shop", createWar(""), Till.READY);
             server.start(Map.of(), List.of(shop));
             payTwice(new Http(server.address(shop)));

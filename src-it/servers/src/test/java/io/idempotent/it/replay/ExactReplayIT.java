@@ -18,10 +18,10 @@ import io.idempotent.it.hidden.XmlPayslips;
 import io.idempotent.it.hidden.xml.Contract;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerUnderTest;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.Tag;
@@ -50,7 +50,7 @@ public class ExactReplayIT {
     @Test
     void payara() {
         assertNoBreach(
-                new PayaraMicroServer("Payara Micro 6 exact", "payara-micro", Jdk.from(17)),
+                new PayaraMicroServer("Payara Micro 6 exact", Payara.V6),
                 Applications.scenariosWith("exact", listHiringClasses()));
     }
 
@@ -75,7 +75,7 @@ public class ExactReplayIT {
     @Test
     void quarkus() {
         assertNoBreach(
-                new QuarkusServer("Quarkus exact", Jdk.from(17), "jackson"),
+                new QuarkusServer("Quarkus exact", "jackson"),
                 Applications.program().scenarios());
     }
 

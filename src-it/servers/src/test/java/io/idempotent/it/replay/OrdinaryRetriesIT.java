@@ -24,10 +24,10 @@ import io.idempotent.it.ordinary.Purchases;
 import io.idempotent.it.ordinary.ResponseKind;
 import io.idempotent.it.server.BuildOutputs;
 import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerUnderTest;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.Tag;
@@ -51,8 +51,7 @@ class OrdinaryRetriesIT {
         Deployment one = Applications.scenariosWith("retries", classes);
         Deployment other = Applications.scenariosWith("retries-other", classes);
         try (RedisProcess redis = RedisProcess.started();
-                ServerUnderTest server =
-                        new PayaraMicroServer("Payara Micro 6 retries", "payara-micro", Jdk.from(17))) {
+                ServerUnderTest server = new PayaraMicroServer("Payara Micro 6 retries", Payara.V6)) {
             server.start(environment(redis), List.of(one, other));
             List<Sent> firsts = assertNoBreach(server, one);
 
@@ -82,12 +81,12 @@ class OrdinaryRetriesIT {
                             + BuildOutputs.newDirectory("retries")
                                     .resolve(UUID.randomUUID().toString()) + ";WRITE_DELAY=0");
             List<Sent> firsts;
-            try (ServerUnderTest server = new QuarkusServer("Quarkus retries", Jdk.from(17), "jackson")) {
+            try (ServerUnderTest server = new QuarkusServer("Quarkus retries", "jackson")) {
                 server.start(environment, List.of(application));
                 firsts = new ArrayList<>(assertNoBreach(server, application));
                 firsts.addAll(assertNoBreachInXmlOfQuarkus(server, application));
             }
-            try (ServerUnderTest server = new QuarkusServer("Quarkus retries other", Jdk.from(17), "jackson")) {
+            try (ServerUnderTest server = new QuarkusServer("Quarkus retries other", "jackson")) {
                 server.start(environment, List.of(application));
 
                 assertThat(firsts)

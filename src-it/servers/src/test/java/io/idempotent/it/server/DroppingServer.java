@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Jdk;
@@ -19,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 public abstract class DroppingServer extends ServerProcess {
     private static final Duration UNDEPLOY_LIMIT = Duration.ofMinutes(1);
 
-    DroppingServer(String name, String version, Optional<Jdk> jdk) {
+    DroppingServer(String name, String version, Jdk jdk) {
         super(name, version, jdk);
     }
 

@@ -41,8 +41,8 @@ public final class GlassFishServer extends DroppingServer {
               <property name="password" value="test"/>
             </jdbc-connection-pool>""";
 
-    public GlassFishServer(String name, Optional<Jdk> jdk) {
-        super(name, BuildOutputs.version("glassfish"), jdk);
+    public GlassFishServer(String name) {
+        super(name, BuildOutputs.version("glassfish"), Jdk.oldestSupported());
     }
 
     @Override

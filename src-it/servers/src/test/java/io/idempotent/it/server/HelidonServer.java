@@ -27,13 +27,13 @@ public final class HelidonServer extends ServerProcess {
     private final String module;
     private final List<Path> further;
 
-    public HelidonServer(String name, Optional<Jdk> jdk, Path... further) {
-        this(name, jdk, SCENARIOS, further);
+    public HelidonServer(String name, Path... further) {
+        this(name, SCENARIOS, further);
     }
 
     /** Runs the application of another module of {@code src-it}. */
-    public HelidonServer(String name, Optional<Jdk> jdk, String module, Path... further) {
-        super(name, BuildOutputs.versionIn(LIBRARIES, "helidon-microprofile-core-"), jdk);
+    public HelidonServer(String name, String module, Path... further) {
+        super(name, BuildOutputs.versionIn(LIBRARIES, "helidon-microprofile-core-"), Jdk.own());
         this.module = module;
         this.further = List.of(further);
     }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,8 +40,8 @@ public final class OpenLibertyServer extends DroppingServer {
     private final String elements;
 
     /** The elements are added to its {@code server.xml}. */
-    public OpenLibertyServer(String name, Optional<Jdk> jdk, String... elements) {
-        super(name, BuildOutputs.version("openliberty"), jdk);
+    public OpenLibertyServer(String name, String... elements) {
+        super(name, BuildOutputs.version("openliberty"), Jdk.own());
         this.elements = String.join("\n", elements);
     }
 

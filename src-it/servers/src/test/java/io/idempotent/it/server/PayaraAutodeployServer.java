@@ -10,20 +10,14 @@ import java.util.Optional;
 
 import io.idempotent.it.ClassArchive;
 import io.idempotent.it.PayaraMicro;
-import io.idempotent.testing.Jdk;
 
 /** Payara Micro with its applications in the autodeploy directory, so that they can be undeployed. */
 public final class PayaraAutodeployServer extends DroppingServer {
-    private final Path jar;
+    private final Payara release;
 
-    /** Creates a server of Payara Micro 6. */
-    public PayaraAutodeployServer(String name) {
-        this(name, "payara-micro", Jdk.from(17));
-    }
-
-    public PayaraAutodeployServer(String name, String part, Optional<Jdk> jdk) {
-        super(name, BuildOutputs.version(part), jdk);
-        this.jar = BuildOutputs.directory(part + ".jar");
+    public PayaraAutodeployServer(String name, Payara release) {
+        super(name, release.version(), release.jdk());
+        this.release = release;
     }
 
     @Override
@@ -33,7 +27,7 @@ public final class PayaraAutodeployServer extends DroppingServer {
 
     @Override
     Optional<ClassArchive> classArchive() {
-        return PayaraMicroServer.findClassArchive(jar, jdk());
+        return Optional.of(release.classArchive());
     }
 
     @Override
@@ -41,7 +35,7 @@ public final class PayaraAutodeployServer extends DroppingServer {
         Files.createDirectories(drop());
         dropAll(deployments);
         List<String> switches = PayaraMicroServer.preparePools(this, List.of());
-        return new ProcessBuilder(PayaraMicro.command(jdk(), jar, directory(), port(), switches));
+        return new ProcessBuilder(PayaraMicro.command(jdk(), release.jar(), directory(), port(), switches));
     }
 
     @Override

@@ -12,17 +12,16 @@ import java.util.stream.Stream;
 
 import io.idempotent.it.ClassArchive;
 import io.idempotent.it.PayaraMicro;
-import io.idempotent.testing.Jdk;
 
 /** Payara Micro, which is one jar. */
 public final class PayaraMicroServer extends ServerProcess {
-    private final Path jar;
+    private final Payara release;
     private final List<String> setup;
 
     /** The {@code asadmin} commands in {@code setup} run before the applications are deployed. */
-    public PayaraMicroServer(String name, String part, Optional<Jdk> jdk, String... setup) {
-        super(name, BuildOutputs.version(part), jdk);
-        this.jar = BuildOutputs.directory(part + ".jar");
+    public PayaraMicroServer(String name, Payara release, String... setup) {
+        super(name, release.version(), release.jdk());
+        this.release = release;
         this.setup = List.of(setup);
     }
 
@@ -33,20 +32,14 @@ public final class PayaraMicroServer extends ServerProcess {
 
     @Override
     Optional<ClassArchive> classArchive() {
-        return findClassArchive(jar, jdk());
-    }
-
-    static Optional<ClassArchive> findClassArchive(Path jar, Jdk jdk) {
-        return jar.endsWith("payara-micro.jar")
-                ? Optional.of(ClassArchive.of("payara-micro", jdk.home()))
-                : Optional.empty();
+        return Optional.of(release.classArchive());
     }
 
     @Override
     ProcessBuilder program(List<Deployment> deployments) throws IOException {
         List<String> switches = new ArrayList<>(preparePools(this, setup));
         deployments.forEach(one -> switches.addAll(List.of("--deploy", one.war().toString())));
-        return new ProcessBuilder(PayaraMicro.command(jdk(), jar, directory(), port(), switches));
+        return new ProcessBuilder(PayaraMicro.command(jdk(), release.jar(), directory(), port(), switches));
     }
 
     /** Returns the switches that install a server's drivers, define its pools, and then run further commands. */

@@ -14,12 +14,12 @@ import io.idempotent.testing.Jdk;
 public final class QuarkusServer extends ServerProcess {
     private final String module;
 
-    public QuarkusServer(String name, Optional<Jdk> jdk) {
-        this(name, jdk, "jsonb");
+    public QuarkusServer(String name) {
+        this(name, "jsonb");
     }
 
-    public QuarkusServer(String name, Optional<Jdk> jdk, String module) {
-        super(name, BuildOutputs.versionIn(built(module) + "/lib/main", "io.quarkus.quarkus-core-"), jdk);
+    public QuarkusServer(String name, String module) {
+        super(name, BuildOutputs.versionIn(built(module) + "/lib/main", "io.quarkus.quarkus-core-"), Jdk.own());
         this.module = module;
     }
 

@@ -44,7 +44,7 @@ public abstract class ServerProcess implements ServerUnderTest {
 
     private final String name;
     private final String version;
-    private final Optional<Jdk> jdk;
+    private final Jdk jdk;
     private final int port = Loopback.freePort();
     private final Path directory;
     private final HttpClient client =
@@ -56,7 +56,7 @@ public abstract class ServerProcess implements ServerUnderTest {
     /** A start script can end at SIGTERM while its JVM is still shutting down. */
     private volatile List<ProcessHandle> terminated = List.of();
 
-    ServerProcess(String name, String version, Optional<Jdk> jdk) {
+    ServerProcess(String name, String version, Jdk jdk) {
         this.name = name;
         this.version = version;
         this.jdk = jdk;
@@ -66,12 +66,7 @@ public abstract class ServerProcess implements ServerUnderTest {
 
     @Override
     public final Description description() {
-        return new Description(name, version, jdk.map(Jdk::version).orElse("none"));
-    }
-
-    @Override
-    public String missing() {
-        return jdk.isPresent() ? "" : "no JDK of the version that it needs is installed here";
+        return new Description(name, version, jdk.version());
     }
 
     /** How the server is called; its files are prepared here, too. */
@@ -139,7 +134,7 @@ public abstract class ServerProcess implements ServerUnderTest {
     }
 
     public final Jdk jdk() {
-        return jdk.orElseThrow();
+        return jdk;
     }
 
     @Override

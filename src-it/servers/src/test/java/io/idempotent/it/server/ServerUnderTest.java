@@ -13,9 +13,6 @@ public interface ServerUnderTest extends AutoCloseable {
     /** Describes the server, even if it cannot start on this machine. */
     Description description();
 
-    /** Returns why the server cannot run on this machine, or an empty string if it can. */
-    String missing();
-
     /**
      * Starts the server with applications, and returns when those that must deploy respond.
      *

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 import io.idempotent.it.ServerJvm;
 import io.idempotent.testing.Jdk;
@@ -14,8 +13,8 @@ import io.idempotent.testing.Loopback;
 
 /** TomEE's MicroProfile distribution, with a base directory of its own. */
 public final class TomEeServer extends DroppingServer {
-    public TomEeServer(String name, Optional<Jdk> jdk) {
-        super(name, BuildOutputs.version("tomee"), jdk);
+    public TomEeServer(String name) {
+        super(name, BuildOutputs.version("tomee"), Jdk.oldestSupported());
     }
 
     @Override

@@ -8,7 +8,6 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,8 +27,8 @@ public final class WildFlyServer extends DroppingServer {
     private boolean hasJakartaSecurity;
 
     /** The distribution is {@code wildfly} or {@code wildfly-preview}. */
-    public WildFlyServer(String name, String distribution, Optional<Jdk> jdk) {
-        super(name, BuildOutputs.version("wildfly"), jdk);
+    public WildFlyServer(String name, String distribution) {
+        super(name, BuildOutputs.version("wildfly"), Jdk.own());
         this.distribution = distribution;
     }
 

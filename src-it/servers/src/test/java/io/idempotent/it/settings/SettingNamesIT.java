@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.Eventually;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
@@ -78,7 +78,7 @@ class SettingNamesIT {
 
     @Test
     void payara() {
-        try (ServerProcess server = new PayaraMicroServer("Payara setting names", "payara-micro", Jdk.from(17))) {
+        try (ServerProcess server = new PayaraMicroServer("Payara setting names", Payara.V7)) {
             startAndTestWars(server);
         }
     }
@@ -87,7 +87,7 @@ class SettingNamesIT {
     @Test
     void wildFly() {
         Deployment ear = Deployment.of("misspelled", ear("idempotent.store=memory\nidempotent.shema=none"), "");
-        try (ServerProcess server = new WildFlyServer("WildFly setting names", "wildfly", Jdk.from(17))) {
+        try (ServerProcess server = new WildFlyServer("WildFly setting names", "wildfly")) {
             startAndTestWars(server, ear.refused());
 
             assertFailsWith(server, "IDEMPOTENT-369 idempotent.shema:");

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerProcess;
-import io.idempotent.testing.Jdk;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,7 +70,7 @@ class ClosedJpaIT {
                 String.join(",", withJpa) + ",jdbc",
                 "HELD",
                 String.valueOf(isHeld));
-        try (ServerProcess node = new QuarkusServer(name, Jdk.from(17), module)) {
+        try (ServerProcess node = new QuarkusServer(name, module)) {
             node.start(settings, List.of());
             node.awaitEnd();
             return node.log();

@@ -22,7 +22,6 @@ import io.idempotent.it.server.HelidonServer;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.OpenLibertyServer;
 import io.idempotent.it.server.ServerProcess;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,12 +54,12 @@ class ShutdownIT {
 
     @Test
     void glassFish() {
-        play(node -> new GlassFishServer("GlassFish shutdown " + node, Jdk.from(17)), war(), Map.of(), server -> {});
+        play(node -> new GlassFishServer("GlassFish shutdown " + node), war(), Map.of(), server -> {});
     }
 
     @Test
     void openLiberty() {
-        play(node -> new OpenLibertyServer("Liberty shutdown " + node, Jdk.from(17)), war(), Map.of(), server -> {});
+        play(node -> new OpenLibertyServer("Liberty shutdown " + node), war(), Map.of(), server -> {});
     }
 
     /** Helidon's port stays open during the wait, and it would interrupt a request that began then. */
@@ -69,7 +68,7 @@ class ShutdownIT {
         Deployment application = Applications.program().scenarios();
         try (RedisProcess redis = RedisProcess.started()) {
             play(
-                    node -> new HelidonServer("Helidon MP shutdown " + node, Jdk.from(21)),
+                    node -> new HelidonServer("Helidon MP shutdown " + node),
                     application,
                     Map.of(
                             "IDEMPOTENT_REDIS_ADDRESS",

@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.Objects;
 
 import io.idempotent.it.server.Deployment;
+import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.testing.ConcurrentCalls;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.TestDatabase;
 
@@ -31,7 +31,7 @@ final class Cluster implements AutoCloseable {
 
     void start(List<Edition> editions) throws Exception {
         for (String name : List.of("0", "1")) {
-            nodes.add(new PayaraMicroServer("Payara warehouse " + name, "payara-micro", Jdk.from(17)));
+            nodes.add(new PayaraMicroServer("Payara warehouse " + name, Payara.V7));
         }
         for (Edition edition : editions) {
             install(edition);
