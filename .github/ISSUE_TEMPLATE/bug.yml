@@ -14,7 +14,7 @@ body:
     id: server
     attributes:
       label: Server or runtime, with its version
-      placeholder: WildFly 39.0.1.Final, JDK 21
+      placeholder: WildFly 39.0.1.Final, JDK 25
     validations:
       required: true
   - type: input

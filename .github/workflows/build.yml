@@ -21,11 +21,7 @@ jobs:
         with:
           # .build/previous-release needs the history.
           fetch-depth: 0
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/tools
       - run: .ci/run
       - uses: actions/upload-artifact@v6
         if: failure()

@@ -19,11 +19,7 @@ jobs:
         name: [oracle, sqlserver, db2]
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/tools
       - run: .ci/database ${{ matrix.name }}
       - uses: actions/upload-artifact@v6
         if: failure()

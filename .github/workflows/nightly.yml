@@ -20,11 +20,7 @@ jobs:
         with:
           # .build/previous-release needs the history.
           fetch-depth: 0
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/tools
       - uses: mamba-org/setup-micromamba@v3
       - run: .ci/run all
       - uses: actions/upload-artifact@v6
@@ -43,11 +39,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/tools
       - run: .ci/run quarkus
       - uses: actions/upload-artifact@v6
         if: failure()

@@ -37,11 +37,7 @@ jobs:
         with:
           # .build/previous-release needs the history.
           fetch-depth: 0
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/tools
       - run: .build/previous-release
       - run: mvn ${{ matrix.arguments }} -Dsoak.seed=${{ github.run_number }} -Dfuzz.seed=${{ github.run_number }}
       - uses: actions/upload-artifact@v6
