@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
+import org.redisson.config.ConfigSupport;
 
 /**
  * The file of {@code idempotent.redis.config-file}. Each fault in it is an {@link IllegalArgumentException} that names
@@ -47,7 +48,7 @@ record RedissonFile(String path) {
     private Config parse(String yaml) {
         Config config;
         try {
-            config = Config.fromYAML(yaml);
+            config = parseStrictly(yaml);
         } catch (Exception wrong) {
             // Exception is caught because Redisson 3 declares an IOException here and Redisson 4 does not.
             throw reject(YamlErrors.explain(wrong));
@@ -56,6 +57,18 @@ record RedissonFile(String path) {
             throw reject("it has no property; add a section such as 'singleServerConfig'");
         }
         return config;
+    }
+
+    /**
+     * A misspelled {@code database} would hide the records. Redisson 4.9 skips unknown properties, unless it is told to
+     * ignore their case. Redisson 3 lacks that option, and always rejects them.
+     */
+    private static Config parseStrictly(String yaml) {
+        try {
+            return new ConfigSupport(/* useCaseInsensitive= */ true).fromYAML(yaml, Config.class);
+        } catch (NoSuchMethodError redisson3) {
+            return Config.fromYAML(yaml);
+        }
     }
 
     private IllegalArgumentException reject(String explanation) {

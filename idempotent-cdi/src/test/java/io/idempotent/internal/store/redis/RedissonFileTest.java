@@ -106,6 +106,7 @@ class RedissonFileTest {
     @ParameterizedTest
     @CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
             singleServerConfig:|  database: 1|  pasword: secret => line 3
+            singleServerConfig:|  address: redis://:secret@127.0.0.1:1|  databse: 1 => line 3
             singleServerConfig:|  database: 1|  timeout: 3secret => line 3
             threads: 2|singleServerConfg: secret => line 2
             clusterServersConfig:|  nodeAdresses: ["redis://:secret@127.0.0.1:1"] => line 2
