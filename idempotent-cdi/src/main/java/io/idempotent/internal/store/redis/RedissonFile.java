@@ -48,7 +48,7 @@ record RedissonFile(String path) {
     private Config parse(String yaml) {
         Config config;
         try {
-            config = parseStrictly(yaml);
+            config = createStrictParser().fromYAML(yaml, Config.class);
         } catch (Exception wrong) {
             // Exception is caught because Redisson 3 declares an IOException here and Redisson 4 does not.
             throw reject(YamlErrors.explain(wrong));
@@ -63,11 +63,11 @@ record RedissonFile(String path) {
      * A misspelled {@code database} would hide the records. Redisson 4.9 skips unknown properties, unless it is told to
      * ignore their case. Redisson 3 lacks that option, and always rejects them.
      */
-    private static Config parseStrictly(String yaml) {
+    private static ConfigSupport createStrictParser() {
         try {
-            return new ConfigSupport(/* useCaseInsensitive= */ true).fromYAML(yaml, Config.class);
-        } catch (NoSuchMethodError redisson3) {
-            return Config.fromYAML(yaml);
+            return ConfigSupport.class.getConstructor(boolean.class).newInstance(true);
+        } catch (ReflectiveOperationException redisson3) {
+            return new ConfigSupport();
         }
     }
 
