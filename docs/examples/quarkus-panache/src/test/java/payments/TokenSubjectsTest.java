@@ -36,7 +36,7 @@ class TokenSubjectsTest {
     }
 
     @Test
-    void withoutTheSubject_aNamesakeGetsTheResponse_andARenamedUserRunsAgain() throws Exception {
+    void withoutTheSubject_aNamesakeIsRejected_andARenamedUserRunsAgain() throws Exception {
         // If the resolver names nobody, the library takes the principal's name, as it does without a resolver.
         TokenSubjects nobody = new TokenSubjects() {
             @Override
@@ -47,11 +47,17 @@ class TokenSubjectsTest {
         QuarkusMock.installMockForType(nobody, TokenSubjects.class);
         String first = registerAs("1", "ann");
 
-        assertEquals(first, registerAs("2", "ann"));
+        assertEquals(403, send("2", "ann").statusCode());
         assertNotEquals(first, registerAs("1", "renamed"));
     }
 
     private String registerAs(String subject, String name) throws Exception {
+        HttpResponse<String> response = send(subject, name);
+        assertEquals(200, response.statusCode());
+        return response.body();
+    }
+
+    private HttpResponse<String> send(String subject, String name) throws Exception {
         String token = Jwt.subject(subject).preferredUserName(name).sign();
         HttpRequest request = HttpRequest.newBuilder(customers)
                 .header("Authorization", "Bearer " + token)
@@ -59,8 +65,6 @@ class TokenSubjectsTest {
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString("{\"email\": \"ann@example.com\"}"))
                 .build();
-        HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
-        assertEquals(200, response.statusCode());
-        return response.body();
+        return client.send(request, HttpResponse.BodyHandlers.ofString());
     }
 }
