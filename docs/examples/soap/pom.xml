@@ -6,7 +6,8 @@
   <packaging>war</packaging>
 
   <properties>
-    <maven.compiler.release>25</maven.compiler.release>
+    <!-- Payara Server 6 and its EJB client do not work on Java 25. -->
+    <maven.compiler.release>17</maven.compiler.release>
     <!-- Key expressions need the names of parameters. -->
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -182,6 +183,7 @@
             </goals>
             <configuration>
               <includes>PayaraIT</includes>
+              <jvm>${env.JDK_OLD_HOME}/bin/java</jvm>
               <additionalClasspathElements>${payara.home}/glassfish/lib/gf-client.jar</additionalClasspathElements>
               <systemPropertyVariables>
                 <server.home>${payara.home}</server.home>

@@ -21,6 +21,9 @@ import io.idempotent.jaxrs.internal.problem.ProblemPages;
  * <p><b>Not for applications.</b> It is public for the service loader.
  */
 public class Registration implements Feature {
+    /** Creates the feature. Only the service loader calls this constructor. */
+    public Registration() {}
+
     @Override
     public boolean configure(FeatureContext context) {
         Configuration known = context.getConfiguration();
