@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param version as it says itself
  */
 public record Jdk(Path home, String version) {
-    private static final int OLDEST_SUPPORTED = 17;
+    static final int OLDEST_SUPPORTED = 17;
     private static final Pattern VERSION = Pattern.compile("^JAVA_VERSION=\"(.*)\"$", Pattern.MULTILINE);
     private static final Pattern TOOLCHAIN = Pattern.compile("<jdkHome>\\s*(.*?)\\s*</jdkHome>");
     private static final Pattern VARIABLE = Pattern.compile("(JAVA|JDK).*HOME.*");

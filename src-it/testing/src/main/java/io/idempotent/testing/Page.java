@@ -142,12 +142,18 @@ public final class Page {
         return new Application(new URLClassLoader(new URL[] {folder.toUri().toURL()}, tests), names);
     }
 
-    /** Compiles sources against the class path of the tests. */
+    /** Compiles sources against the class path of the tests, so that every supported server can load them. */
     public static void compile(Path folder, List<Path> sources) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StringWriter complaints = new StringWriter();
         List<String> options = List.of(
-                "-parameters", "-proc:none", "-d", folder.toString(), "-cp", System.getProperty("java.class.path"));
+                "--release=" + Jdk.OLDEST_SUPPORTED,
+                "-parameters",
+                "-proc:none",
+                "-d",
+                folder.toString(),
+                "-cp",
+                System.getProperty("java.class.path"));
         boolean fine = compiler.getTask(
                         complaints,
                         null,
