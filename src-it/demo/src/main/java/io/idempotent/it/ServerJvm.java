@@ -17,6 +17,8 @@ public final class ServerJvm {
             ONE_COMPILER,
             // Without the second compiler the default is 48 MB, which a few deployments fill.
             "-XX:ReservedCodeCacheSize=240m",
+            // As the manual advises: Netty would keep each undeployed application in memory.
+            "-Dio.netty.jfr.enabled=false",
             // Only Linux knows the option after this one.
             "-XX:+IgnoreUnrecognizedVMOptions",
             "-XX:+UseTransparentHugePages");
