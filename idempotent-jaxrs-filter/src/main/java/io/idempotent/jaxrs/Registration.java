@@ -8,7 +8,7 @@ import jakarta.ws.rs.core.Configuration;
 import jakarta.ws.rs.core.Feature;
 import jakarta.ws.rs.core.FeatureContext;
 
-import io.idempotent.jaxrs.internal.platform.JerseyProviders;
+import io.idempotent.jaxrs.internal.platform.ApplicationProviders;
 import io.idempotent.jaxrs.internal.platform.ShutdownListener;
 import io.idempotent.jaxrs.internal.platform.TransactionMappers;
 import io.idempotent.jaxrs.internal.problem.ProblemPages;
@@ -31,7 +31,7 @@ public class Registration implements Feature {
         Stream.of(IdempotencyExceptionMapper.class, IdempotencyFeature.class, ProblemPages.class)
                 .filter(provider -> !known.isRegistered(provider))
                 .forEach(context::register);
-        JerseyProviders.remember(context);
+        ApplicationProviders.remember(context);
         TransactionMappers.replace(context);
         ShutdownListener.register(context);
         return true;

@@ -13,10 +13,10 @@ import jakarta.ws.rs.ext.Providers;
  * Payara 7 injects {@code @Context} into the library's feature in only one of them.
  */
 @Workaround(product = "Payara", versions = "7.2026", test = "ExistingApplicationIT#payara")
-public final class JerseyProviders {
+public final class ApplicationProviders {
     private static final String INJECTION_MANAGER = "io.idempotent.jaxrs.injection-manager";
 
-    private JerseyProviders() {}
+    private ApplicationProviders() {}
 
     /** Keeps the injection manager in a property of the application, which each resource method inherits. */
     public static void remember(FeatureContext application) {
