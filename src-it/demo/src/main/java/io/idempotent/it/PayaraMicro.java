@@ -144,6 +144,8 @@ public final class PayaraMicro implements AutoCloseable {
                 jdk.program("java"),
                 "-Djava.io.tmpdir=" + created(directory.resolve("tmp")),
                 "-Dh2.bindAddress=" + Loopback.HOST,
+                // Payara 7 starts its services in parallel, and can then hang before it deploys anything.
+                "-Dorg.glassfish.startupThreadPolicy=USE_NO_THREADS",
                 "-jar",
                 jar.toString(),
                 "--rootDir",
