@@ -66,10 +66,22 @@ public final class PayaraMicro implements AutoCloseable {
             String readyPath,
             Map<String, String> environment,
             List<String> arguments) {
+        return start(Jdk.own(), jar, war, directory, readyPath, environment, arguments);
+    }
+
+    /** The same on another JDK. */
+    public static PayaraMicro start(
+            Jdk jdk,
+            Path jar,
+            Path war,
+            Path directory,
+            String readyPath,
+            Map<String, String> environment,
+            List<String> arguments) {
         List<String> switches = new ArrayList<>(List.of("--deploy", war.toString(), "--contextroot", "/"));
         switches.addAll(arguments);
         int port = Loopback.freePort();
-        return launch(command(Jdk.own(), jar, directory, port, switches), directory, port, readyPath, environment);
+        return launch(command(jdk, jar, directory, port, switches), directory, port, readyPath, environment);
     }
 
     /** Starts the server with both JIT compilers, as in production. The switches name its applications. */

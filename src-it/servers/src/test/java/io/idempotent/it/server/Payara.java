@@ -22,11 +22,11 @@ public enum Payara {
         return BuildOutputs.version(part);
     }
 
-    Path jar() {
+    public Path jar() {
         return BuildOutputs.directory(part + ".jar");
     }
 
-    Jdk jdk() {
+    public Jdk jdk() {
         return this == V6 ? Jdk.oldestSupported() : Jdk.own();
     }
 
