@@ -33,10 +33,12 @@ final class Client {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Map<String, String> tokens = new ConcurrentHashMap<>();
     private final IntFunction<URI> nodes;
+    private final boolean hasTokenEndpoint;
 
     /** The function returns the URL of the application on node 0 or 1. */
-    Client(IntFunction<URI> nodes) {
+    Client(IntFunction<URI> nodes, boolean hasTokenEndpoint) {
         this.nodes = nodes;
+        this.hasTokenEndpoint = hasTokenEndpoint;
     }
 
     /** Sends the first try to the given node, and each retry to the other node than the try before it. */
@@ -57,7 +59,7 @@ final class Client {
     private Try send(Request request, int node, boolean fails) throws InterruptedException {
         long sentAt = System.nanoTime();
         try {
-            String key = request.kind() == Kind.ORDER ? getToken(request, node) : request.key();
+            String key = request.kind() == Kind.ORDER && hasTokenEndpoint ? getToken(request, node) : request.key();
             HttpResponse<String> response = send(post(node, request.path())
                     .header("Idempotency-Key", key)
                     .header(WarehouseResource.FAIL, String.valueOf(fails)));

@@ -72,7 +72,8 @@ final class Run {
         this.seed = seed;
         this.databaseUrl = cluster.databaseUrl(edition);
         this.name = "p" + phase.ordinal() + "s" + seed + "-";
-        this.traffic = new Traffic(name, seed, edition.kinds(), new Client(node -> cluster.address(edition, node)));
+        Client client = new Client(node -> cluster.address(edition, node), edition.hasTokenEndpoint());
+        this.traffic = new Traffic(name, seed, edition.kinds(), client);
         Tables.addArticles(databaseUrl, traffic.articles());
         traffic.start();
     }
