@@ -6,7 +6,7 @@
   <packaging>war</packaging>
 
   <properties>
-    <!-- Payara Server 6 and its EJB client do not work on Java 25. -->
+    <!-- Payara Server 6 does not deploy this application on Java 25. -->
     <maven.compiler.release>17</maven.compiler.release>
     <!-- Key expressions need the names of parameters. -->
     <maven.compiler.parameters>true</maven.compiler.parameters>
@@ -32,14 +32,15 @@
     <dependency>
       <groupId>jakarta.xml.ws</groupId>
       <artifactId>jakarta.xml.ws-api</artifactId>
-      <version>4.0.3</version>
+      <version>4.0.2</version>
       <scope>provided</scope>
     </dependency>
 
     <dependency>
       <groupId>com.sun.xml.ws</groupId>
       <artifactId>jaxws-rt</artifactId>
-      <version>4.0.5</version>
+      <!-- Beside 4.0.5, Payara's EJB client cannot start its ORB. -->
+      <version>4.0.3</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -92,7 +93,7 @@
       <plugin>
         <groupId>com.sun.xml.ws</groupId>
         <artifactId>jaxws-maven-plugin</artifactId>
-        <version>4.0.4</version>
+        <version>4.0.3</version>
         <executions>
           <execution>
             <goals>
