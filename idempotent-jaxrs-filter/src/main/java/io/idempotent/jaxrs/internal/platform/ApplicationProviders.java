@@ -6,11 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 import jakarta.ws.rs.core.FeatureContext;
-import jakarta.ws.rs.ext.Providers;
 
 /**
- * Asks Jersey's injection manager for the {@link Providers} of a JAX-RS application. If a WAR has two applications,
- * Payara 7 injects {@code @Context} into the library's feature in only one of them.
+ * Asks Jersey's injection manager for the {@code Providers} or the {@code Configuration} of a JAX-RS application. If a
+ * WAR has two applications, Payara 7 injects {@code @Context} into the library's feature in only one of them.
  */
 @Workaround(product = "Payara", versions = "7.2026", test = "ExistingApplicationIT#payara")
 public final class ApplicationProviders {
@@ -26,13 +25,13 @@ public final class ApplicationProviders {
         }
     }
 
-    /** Returns the providers of a resource method's application, or empty on another runtime. */
-    public static Optional<Providers> find(FeatureContext method) {
+    /** Returns what {@code @Context} would inject in a resource method's application, or empty on another runtime. */
+    public static <T> Optional<T> find(FeatureContext method, Class<T> type) {
         Object manager = method.getConfiguration().getProperty(INJECTION_MANAGER);
         if (manager == null) {
             return Optional.empty();
         }
         return Reflection.method(manager.getClass(), List.of("getInstance"), Class.class)
-                .map(getInstance -> (Providers) Reflection.invoke(getInstance, manager, Providers.class));
+                .map(getInstance -> type.cast(Reflection.invoke(getInstance, manager, type)));
     }
 }

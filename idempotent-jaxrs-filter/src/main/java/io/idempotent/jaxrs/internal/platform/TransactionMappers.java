@@ -18,6 +18,7 @@ import io.idempotent.jaxrs.internal.log.Warnings;
 public final class TransactionMappers {
     private static final String MAPPER =
             "org.glassfish.jersey.ext.cdi1x.transaction.internal.TransactionalExceptionMapper";
+    private static final String REPLACED = "io.idempotent.jaxrs.transaction-mapper-replaced";
 
     private TransactionMappers() {}
 
@@ -28,17 +29,18 @@ public final class TransactionMappers {
      * the mappers' {@code @Priority} annotations, and puts its own mapper last.
      */
     public static void replace(FeatureContext context) {
-        if (needsMapper(context, context.getConfiguration())) {
-            context.register(FailedTransactionMapper.class, Priorities.USER);
+        if (needsMapper(context)) {
+            context.register(FailedTransactionMapper.class, Priorities.USER).property(REPLACED, true);
         }
     }
 
     /**
-     * Logs IDEMPOTENT-601 if Jersey's mapper has not been replaced, because the application has turned off the service
-     * loader.
+     * Fails the deployment with IDEMPOTENT-601 if Jersey's mapper has not been replaced, because the application has
+     * turned off the service loader. A resource method's configuration inherits the application's properties, but does
+     * not list its providers.
      */
-    public static void checkReplaced(FeatureContext context, Configuration application) {
-        if (needsMapper(context, application)) {
+    public static void checkReplaced(FeatureContext method) {
+        if (needsMapper(method)) {
             Warnings.reject(
                     Message.MAPPER_NOT_REPLACED.id(),
                     "io.idempotent.jaxrs.Registration",
@@ -47,11 +49,12 @@ public final class TransactionMappers {
         }
     }
 
-    private static boolean needsMapper(FeatureContext context, Configuration application) {
+    private static boolean needsMapper(FeatureContext context) {
+        Configuration known = context.getConfiguration();
         return Jersey.owns(context)
-                && application.getRuntimeType() == RuntimeType.SERVER
+                && known.getRuntimeType() == RuntimeType.SERVER
                 && isPresent(context)
-                && !application.isRegistered(FailedTransactionMapper.class);
+                && !known.hasProperty(REPLACED);
     }
 
     /**

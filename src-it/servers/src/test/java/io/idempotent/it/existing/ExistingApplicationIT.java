@@ -78,6 +78,18 @@ class ExistingApplicationIT {
     }
 
     @Test
+    void payara_namesTheUndeclaredFiltersOfEachApplicationAtStartup() {
+        WebArchive war = war("filters", Libraries.own()).addClasses(Cards.class, UndeclaredFilters.class);
+        try (ServerProcess server = new PayaraMicroServer("Payara two applications", Payara.V7)) {
+            server.start(Map.of(), List.of(Deployment.of("filters", war, "api/cards")));
+
+            assertThat(server.log())
+                    .contains("UndeclaredFilters.PublicHeader is not declared repeatable")
+                    .contains("UndeclaredFilters.InternalHeader is not declared repeatable");
+        }
+    }
+
+    @Test
     void wildFly() throws IOException {
         String webXml = Applications.webXmlOfTheGuide();
         Deployment wantsJackson = withRedisson("jackson", webXml.replace("false", "true"));

@@ -62,12 +62,21 @@ class ServerGuaranteeIT {
                 .isTrue();
     }
 
-    /** The library cannot replace Jersey's mapper for failed commits. Payara Micro then drops all WARs, so this one is alone. */
     @Test
     void payara6WithoutServiceLoading_failsTheDeployment() throws Exception {
-        try (ServerProcess server = new PayaraMicroServer("Payara Micro 6 no services", Payara.V6)) {
+        assertMapperIsMissed(new PayaraMicroServer("Payara Micro 6 no services", Payara.V6), ".*/WithoutServices.*");
+    }
+
+    @Test
+    void payara7WithoutServiceLoadingInOneOfTwoApplications_failsTheDeployment() throws Exception {
+        assertMapperIsMissed(new PayaraMicroServer("Payara Micro 7 no services", Payara.V7), ".*/With(out)?Services.*");
+    }
+
+    /** The library cannot replace Jersey's mapper for failed commits. Payara Micro then drops all WARs, so this one is alone. */
+    private void assertMapperIsMissed(ServerProcess server, String applications) throws Exception {
+        try (server) {
             Deployment war = new GuaranteeWar(server, Pool.of(POSTGRESQL, false, true))
-                    .with(Jars.jarOf(WithoutServices.class), ".*/WithoutServices.*")
+                    .with(Jars.jarOf(WithoutServices.class), applications)
                     .write("no-services", "api/ready");
 
             server.start(Map.of(), List.of(war.refused()));
