@@ -31,7 +31,9 @@ final class Server {
                 folder.resolve("settings.txt"),
                 "set configs.config.server-config.network-config.network-listeners.network-listener.http-listener"
                         + ".address=127.0.0.1");
-        List<String> arguments = new ArrayList<>(List.of("-jar", "target/dependency/payara-micro.jar"));
+        // Payara 7 starts its services in parallel, and can then hang before it deploys anything.
+        List<String> arguments = new ArrayList<>(List.of("-Dorg.glassfish.startupThreadPolicy=USE_NO_THREADS"));
+        arguments.addAll(List.of("-jar", "target/dependency/payara-micro.jar"));
         arguments.addAll(List.of("--nohazelcast", "--disablephonehome", "--port", String.valueOf(port)));
         arguments.addAll(List.of("--prebootcommandfile", settings.toString()));
         for (Path war : copyWars(wars, folder)) {
