@@ -106,6 +106,9 @@ abstract sealed class DatabaseServer implements AutoCloseable {
     }
 
     private static final class InnoDb extends DatabaseServer {
+        /** Each of seven editions fills a pool of 32 connections on both nodes, and the checker needs some more. */
+        private static final int MAX_CONNECTIONS = 600;
+
         private final String url = TestDatabase.newUrlOfUnsharedMariaDb();
         private final List<String> command = new ArrayList<>();
         private ProcessHandle process = findProcess();
@@ -113,9 +116,11 @@ abstract sealed class DatabaseServer implements AutoCloseable {
         InnoDb() throws SQLException {
             // The other tests' servers do without this default, and so lose the commits of the last second.
             Tables.execute(url, "SET GLOBAL innodb_flush_log_at_trx_commit = 1");
+            Tables.execute(url, "SET GLOBAL max_connections = " + MAX_CONNECTIONS);
             command.add(process.info().command().orElseThrow());
             command.addAll(argumentsOf(process));
             command.add("--innodb-flush-log-at-trx-commit=1");
+            command.add("--max-connections=" + MAX_CONNECTIONS);
         }
 
         private ProcessHandle findProcess() {
