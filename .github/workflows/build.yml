@@ -19,7 +19,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # .build/previous-release needs the history.
+          # .ci/previous-release needs the history.
           fetch-depth: 0
       - uses: ./.github/actions/tools
       - run: .ci/run

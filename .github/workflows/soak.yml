@@ -35,10 +35,10 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # .build/previous-release needs the history.
+          # .ci/previous-release needs the history.
           fetch-depth: 0
       - uses: ./.github/actions/tools
-      - run: .build/previous-release
+      - run: .ci/previous-release
       - run: mvn ${{ matrix.arguments }} -Dsoak.seed=${{ github.run_number }} -Dfuzz.seed=${{ github.run_number }}
       - uses: actions/upload-artifact@v6
         if: failure()
