@@ -120,7 +120,7 @@ public final class Applications {
     /** The scenarios with the older line of Redisson. */
     public static Deployment onRedisson3(String name) {
         return Deployment.of(
-                name, scenariosWar(Libraries.of(BuildOutputs.files("redisson3/target/libraries"))), SCENARIOS_READY);
+                name, scenariosWar(Libraries.of(BuildOutputs.files("../redisson3/target/libraries"))), SCENARIOS_READY);
     }
 
     /** The scenarios alone, in a program that was built with its server. */

@@ -125,7 +125,7 @@ class JobOutagesIT {
 
     @Test
     void payaraWithTheManualsProperty_keepsTheTimerOfAFailingJob() throws Exception {
-        assertThat(BuildOutputs.program("../docs/tasks/scheduled-jobs.md"))
+        assertThat(BuildOutputs.program("../../docs/tasks/scheduled-jobs.md"))
                 .content()
                 .contains(RESCHEDULE);
         deploy(new PayaraMicroServer("Payara failing job", Payara.V7, RESCHEDULE), Map.of(), "one");

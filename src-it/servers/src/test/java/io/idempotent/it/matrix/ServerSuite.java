@@ -235,7 +235,7 @@ public abstract class ServerSuite implements Reported {
         HttpResponse<byte[]> script = http().getIfNoneMatch(path, "\"of-an-earlier-release\"");
 
         assertThat(script.statusCode()).isEqualTo(200);
-        assertThat(BuildOutputs.program("../idempotent-jaxrs-filter/client/fetch-once.js"))
+        assertThat(BuildOutputs.program("../../idempotent-jaxrs-filter/client/fetch-once.js"))
                 .hasBinaryContent(script.body());
         assertThat(script.headers().firstValue("Content-Type").orElseThrow()).startsWith("text/javascript");
         assertThat(script.headers().allValues("Cache-Control")).anyMatch(value -> value.contains("no-cache"));

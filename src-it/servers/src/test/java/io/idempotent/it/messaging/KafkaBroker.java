@@ -94,7 +94,7 @@ final class KafkaBroker implements AutoCloseable {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-cp",
-                BuildOutputs.program("kafka/target/libraries") + File.separator + "*");
+                BuildOutputs.program("../fixtures/kafka/target/libraries") + File.separator + "*");
         program.command().addAll(List.of(arguments));
         return ChildProcess.start(program.directory(log.getParent().toFile()), log);
     }

@@ -33,7 +33,7 @@ public final class BuildOutputs {
         return file;
     }
 
-    /** Part of a program that the build has made in a module beside this one. */
+    /** Part of a program that the build has made, relative to {@code src-it/applications}. */
     public static Path program(String name) {
         Path program = Path.of(property("programs")).toAbsolutePath().resolve(name);
         if (!Files.exists(program)) {
