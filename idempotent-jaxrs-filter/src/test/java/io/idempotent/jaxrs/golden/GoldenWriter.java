@@ -27,7 +27,7 @@ import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Jars;
 import io.idempotent.testing.RedisProcess;
 
-/** Writes the golden records of the release that is on the class path. The script {@code src/test/golden/write} starts it. */
+/** Writes the golden records of the release that is on the class path. The script {@code .ci/release/write-golden-records} starts it. */
 public final class GoldenWriter {
     /** For at most one lease after a commit, a duplicate still expects the first response. */
     private static final Duration UNTIL_A_RESPONSE_IS_LOST = Duration.ofSeconds(35);

@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("deferred")
 class WrittenBodyFingerprintsTest {
-    private static final String RELEASE = "ccd6322e-bodies";
+    private static final String RELEASE = "1.9.1-bodies";
     private static final Path DIRECTORY = Store.H2.directory(RELEASE);
 
     private static List<JsonObject> importsThen;

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("deferred")
 class WrittenFormatsTest {
-    private static final String LAST_RELEASE = "ccd6322e-level-1.3";
+    private static final String LAST_RELEASE = "1.9.1-level-1.3";
     private static final Path DIRECTORY = Store.H2.directory(LAST_RELEASE);
     private static final String SECRET = "idempotent:secret";
 
