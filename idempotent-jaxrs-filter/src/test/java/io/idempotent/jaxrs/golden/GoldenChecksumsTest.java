@@ -74,7 +74,8 @@ class GoldenChecksumsTest {
             entry("application-2.0", "ba589bc3344dd902d7f1378cc4837553a47fe9ba539df93123f69514425d2e21"),
             entry("2.0.0", "71ee58ea2049e0437d642b04282c385be05253614c554f70f9f3ea68fdc169a6"),
             entry("2.0.0-encrypted", "f9d04e5a5b21f7940ef584687b15b7238a0ca861d736bcd71a345098297188f8"),
-            entry("2.0.0-drafts", "17b745f00d19d3916daac0db601f9be22af27fd85b45ab5d54fa8d3e957e3bcc"));
+            entry("2.0.0-drafts", "17b745f00d19d3916daac0db601f9be22af27fd85b45ab5d54fa8d3e957e3bcc"),
+            entry("2.0.0-encrypted-xml", "7814308862ee3ab9fba500ad9ac31efe6649661ca54acc5647fcacefade15007"));
 
     @Test
     void noFile_isChangedOrRemoved() throws Exception {
