@@ -17,7 +17,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DocumentedApiTest {
     @Test
     void everythingPublic_isDocumented(@TempDir Path output) throws IOException {
-        assertThat(Doclint.complaints(output, "io.idempotent", "io.idempotent.spi", "io.idempotent.testkit"))
+        assertThat(Doclint.complaints(
+                        output,
+                        "src/main/java/io/idempotent",
+                        "src/main/java/io/idempotent/spi",
+                        "src/testkit/java/io/idempotent/testkit"))
                 .isEmpty();
     }
 }

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** {@code docs/messages.md} has rows only for messages of the two jars, and has each row to which a message points. */
-@Tag("slow")
 @Tag("smoke")
 class MessagesPageTest {
     private static final Path ROOT = Path.of(System.getProperty("basedir", ".")).resolve("..");

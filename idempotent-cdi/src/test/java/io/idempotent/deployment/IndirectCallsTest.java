@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 /** An event, a template and a decorator's delegate can bring a call to an idempotent method past its interceptors. */
-@Tag("deferred")
+@Tag("smoke")
 class IndirectCallsTest {
     private static final String PLACE = "IDEMPOTENT-151 " + IndirectCallsTest.class.getName() + "$";
 

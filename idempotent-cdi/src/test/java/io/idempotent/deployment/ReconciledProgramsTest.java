@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What is wrong with a program that asks for a reconciler: each message whole. */
-@Tag("deferred")
+@Tag("smoke")
 class ReconciledProgramsTest {
     private static final Map<String, String> DATABASE = Map.of("idempotent.datasource", "default");
     private static final String BEAN =

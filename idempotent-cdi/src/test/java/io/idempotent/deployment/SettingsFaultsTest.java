@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Wrong settings are rejected at the start, all at once, each by its name. */
-@Tag("deferred")
+@Tag("smoke")
 class SettingsFaultsTest {
     private static final String NOTATIONS = ", with a unit (ms, s, m, h, d) or in ISO-8601";
     private static final String NO_STORE = "IDEMPOTENT-204 idempotent.datasource: there is no store";

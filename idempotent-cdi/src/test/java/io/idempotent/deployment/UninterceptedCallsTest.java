@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Calls that would bypass the interceptors fail deployment; intercepted ones deploy. */
-@Tag("deferred")
+@Tag("smoke")
 class UninterceptedCallsTest {
     private static final String PLACE = UninterceptedCallsTest.class.getName() + "$";
 

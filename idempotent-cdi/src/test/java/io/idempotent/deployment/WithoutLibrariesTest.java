@@ -168,8 +168,7 @@ class WithoutLibrariesTest {
                 .orElseThrow();
         Path copy = Files.copy(Path.of(jar), directory.resolve("redisson.jar"));
         try (FileSystem entries = FileSystems.newFileSystem(copy)) {
-            Files.delete(entries.getPath("org/redisson/config/DelayStrategy.class"));
-            Files.delete(entries.getPath("org/redisson/config/EqualJitterDelay.class"));
+            Files.delete(entries.getPath("org/redisson/config/NameMapper.class"));
         }
         path.set(path.indexOf(jar), copy.toString());
         return path;
@@ -181,7 +180,7 @@ class WithoutLibrariesTest {
 
         assertThat(run(Program.class, path)).contains("booked 112");
         assertThat(run(Program.class, path, "redis://127.0.0.1:1"))
-                .contains("IDEMPOTENT-241 idempotent.redis: Redisson is too old; upgrade org.redisson:redisson to 3.48")
+                .contains("IDEMPOTENT-241 idempotent.redis: Redisson is too old; upgrade org.redisson:redisson to 4.0")
                 .doesNotContain("NoClassDefFoundError");
     }
 

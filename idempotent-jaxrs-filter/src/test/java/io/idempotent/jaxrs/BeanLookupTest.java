@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import io.idempotent.it.lookup.LookupApplication;
 import io.idempotent.it.lookup.LookupCheck;
 import io.idempotent.it.lookup.Selection;
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.jaxrs.fixtures.WithoutTestBeans;
 import io.idempotent.testing.Javac;
@@ -19,9 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** On Weld, the library calls the bean that the container would inject. {@code BeanLookupIT} tests Quarkus. */
-@Tag("slow")
 @Tag("smoke")
-@Tag("one-runtime")
+@OneRuntime
 class BeanLookupTest {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "QUARKUS_.*")

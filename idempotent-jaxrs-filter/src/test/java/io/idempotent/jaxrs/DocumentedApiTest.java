@@ -5,6 +5,7 @@ package io.idempotent.jaxrs;
 import java.io.IOException;
 import java.nio.file.Path;
 
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import io.idempotent.testing.Doclint;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,11 +14,12 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What an application can call is documented: every type, member, parameter, result and exception. */
-@Tag("one-runtime")
+@OneRuntime
 @Tag("slow")
 class DocumentedApiTest {
     @Test
     void everythingPublic_isDocumented(@TempDir Path output) throws IOException {
-        assertThat(Doclint.complaints(output, "io.idempotent.jaxrs")).isEmpty();
+        assertThat(Doclint.complaints(output, "src/main/java/io/idempotent/jaxrs"))
+                .isEmpty();
     }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import jakarta.ws.rs.ext.Provider;
 
 import io.idempotent.jaxrs.fixtures.Database;
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.testing.Page;
 import io.idempotent.testing.RedisProcess;
@@ -28,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** What the README and the guide show runs, and their commands print what stands there. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the pages' commands are for a POSIX shell")
-@Tag("one-runtime")
+@OneRuntime
 @Tag("slow")
 class HowToPagesTest {
 

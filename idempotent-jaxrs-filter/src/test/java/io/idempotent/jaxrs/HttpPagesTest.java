@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.idempotent.Refusal;
-import org.junit.jupiter.api.Tag;
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The pages about HTTP, held against the code. */
-@Tag("one-runtime")
+@OneRuntime
 class HttpPagesTest {
     private static final Path DOCS = Path.of("..", "docs");
     private static final Pattern TEST = Pattern.compile("`(\\w*)(?:#(\\w+))?`");

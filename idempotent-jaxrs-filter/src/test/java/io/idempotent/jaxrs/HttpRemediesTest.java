@@ -9,14 +9,14 @@ import java.util.stream.Stream;
 
 import jakarta.ws.rs.Path;
 
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.testing.remedies.Program;
 import io.idempotent.testing.remedies.RemediesContract;
-import org.junit.jupiter.api.Tag;
 
 /** The remedies of the messages about resources work. Each program gets POST requests with a key. */
-@Tag("one-runtime")
+@OneRuntime
 class HttpRemediesTest extends RemediesContract {
 
     @Override

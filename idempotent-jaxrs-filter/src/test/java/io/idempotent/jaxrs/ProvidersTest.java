@@ -12,13 +12,14 @@ import jakarta.ws.rs.ext.Provider;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What servers ask of a provider before they take it; the one that runs these tests asks less than others. */
-@Tag("one-runtime")
+@OneRuntime
 @Tag("slow")
 class ProvidersTest {
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** However this module is registered, one request has one attempt. */
-@Tag("deferred")
+@Tag("smoke")
 class RegistrationTest {
 
     private static HttpResponse<byte[]> sent(RunningServer server) throws Exception {

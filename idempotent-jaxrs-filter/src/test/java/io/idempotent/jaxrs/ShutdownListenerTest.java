@@ -12,17 +12,17 @@ import jakarta.ws.rs.core.Application;
 
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.jaxrs.fixtures.AsyncResource;
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.jaxrs.internal.request.KeyHeader;
 import io.idempotent.testing.LogBook;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Jersey gets the listener for shutdowns through the service loader. The server matrix tests the shutdown itself. */
-@Tag("one-runtime")
+@OneRuntime
 class ShutdownListenerTest {
 
     @Test

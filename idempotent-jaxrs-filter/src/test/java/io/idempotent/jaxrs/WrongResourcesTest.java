@@ -7,6 +7,7 @@ import java.util.Map;
 
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -71,7 +72,7 @@ class WrongResourcesTest {
     }
 
     @Test
-    @Tag("one-runtime")
+    @OneRuntime
     void chunksOfJersey() {
         assertThat(problems(WrongResources.Chunked.class))
                 .containsExactly(problem(

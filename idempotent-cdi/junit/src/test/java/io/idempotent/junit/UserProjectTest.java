@@ -153,23 +153,18 @@ class UserProjectTest extends AbstractProjectTest {
         assertThat(summary.getTestsAbortedCount()).isOne();
     }
 
-    @ParameterizedTest
-    @CsvSource({"version=\"3.2\", hibernate-core 7", "'', add version=\"3.0\""})
-    void persistenceXmlOfAnUnknownVersion_isNamedWithItsCure(String version, String cure) throws Exception {
-        Files.writeString(
-                Files.createDirectory(folder.resolve("META-INF")).resolve("persistence.xml"), """
-                <persistence xmlns="https://jakarta.ee/xml/ns/persistence" %s>
+    @Test
+    void persistenceXmlWithoutAVersion_isRead() throws Exception {
+        Files.writeString(Files.createDirectory(folder.resolve("META-INF")).resolve("persistence.xml"), """
+                <persistence xmlns="https://jakarta.ee/xml/ns/persistence">
                   <persistence-unit name="newer"/>
                 </persistence>
-                """.formatted(version));
+                """);
         Page.compile(folder, List.of(source("Newer", """
                 @io.idempotent.junit.IdempotentTest class Newer { @org.junit.jupiter.api.Test void run() {} }
                 """)));
 
-        assertThat(launch("Newer").getFailures())
-                .extracting(Failure::getException)
-                .singleElement()
-                .satisfies(failure -> assertThat(failure).hasMessageContaining(cure));
+        assertThat(launch("Newer").getTestsSucceededCount()).isOne();
     }
 
     /** The observer is the first to use the persistence unit, so Hibernate creates the tables during its transaction. */

@@ -50,7 +50,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @ParameterizedClass
 @EnumSource(StoreKind.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("deferred")
+@Tag("smoke")
 class ProgrammaticCallsTest {
     @Parameter
     StoreKind store;

@@ -15,7 +15,7 @@ class TransactionEndsTest {
     class Everyday extends TransactionEndsContract {}
 
     @Nested
-    @Tag("long")
+    @Tag("slow")
     @OnDatabases({TestDatabase.H2, TestDatabase.MARIADB})
     class OnTheOthers extends TransactionEndsContract {}
 }

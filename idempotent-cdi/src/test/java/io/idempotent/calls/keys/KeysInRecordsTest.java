@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.entry;
 
 /** Which keys a record stores, and which of them operators see. */
-@Tag("deferred")
+@Tag("smoke")
 class KeysInRecordsTest {
     private static final String ORDER = "order-of-ann";
 

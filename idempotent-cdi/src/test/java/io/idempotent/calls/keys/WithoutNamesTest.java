@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A program that was compiled without the names of its parameters: no two calls may get one key from that. */
-@Tag("deferred")
+@Tag("smoke")
 class WithoutNamesTest {
     private static final Map<String, String> MEMORY = Map.of("idempotent.store", "memory");
     private static final String BEAN = """

@@ -16,8 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs each of the {@link LargeInputs} in a JVM of its own, whose heap has 256 MB. */
-@Tag("slow")
-@Tag("long")
+@Tag("nightly")
 class SmallHeapTest {
     @ParameterizedTest
     @CsvSource({

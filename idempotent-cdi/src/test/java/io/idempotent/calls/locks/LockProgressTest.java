@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.TransactionLostException;
+import io.idempotent.testing.Covering;
 import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
@@ -97,7 +98,11 @@ class LockProgressTest {
         ANOTHER_LOCK
     }
 
-    record Race(Joined joined, int callers, int nodes, Key key, Before before) {}
+    record Race(Joined joined, int callers, int nodes, Key key, Before before) {
+        List<?> dimensions() {
+            return List.of(joined, callers, nodes, key, before);
+        }
+    }
 
     @BeforeParameterizedClassInvocation(injectArguments = false)
     void start() throws Exception {
@@ -109,7 +114,11 @@ class LockProgressTest {
         cluster.close();
     }
 
-    static Stream<Race> races() {
+    static List<Race> races() {
+        return Covering.inPairsIfWide(listAllRaces().toList(), Race::dimensions);
+    }
+
+    private static Stream<Race> listAllRaces() {
         List<Race> races = new ArrayList<>();
         for (Joined joined : Joined.values()) {
             for (Before before : joined == Joined.NONE ? List.of(Before.NOTHING) : List.of(Before.values())) {
@@ -125,7 +134,9 @@ class LockProgressTest {
     }
 
     static Stream<Race> racesOnANewKey() {
-        return races().filter(race -> race.key() == Key.NEW);
+        return Covering.inPairsIfWide(
+                listAllRaces().filter(race -> race.key() == Key.NEW).toList(), Race::dimensions)
+                .stream();
     }
 
     @ParameterizedTest

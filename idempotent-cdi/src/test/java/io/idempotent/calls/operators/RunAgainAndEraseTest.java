@@ -39,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Operators let a finished call run again, or erase its record, in the database and in Redis. */
 @OnDatabases
-@Tag("deferred")
+@Tag("smoke")
 class RunAgainAndEraseTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

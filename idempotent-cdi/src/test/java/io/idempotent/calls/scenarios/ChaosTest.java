@@ -34,7 +34,7 @@ class ChaosTest {
 
     @ParameterizedTest
     @EnumSource(names = {"DERBY", "HSQLDB", "H2_ORACLE"})
-    @Tag("long")
+    @Tag("nightly")
     void everyEvent_isBookedOnce_withThePortableDialect(TestDatabase database) throws Exception {
         assertThat(violations(database, SHORT.multipliedBy(2), Guard.SOUND)).isEmpty();
     }

@@ -119,8 +119,7 @@ class RetriesTablesTest {
     }
 
     @Test
-    @Tag("slow")
-    @Tag("long")
+    @Tag("nightly")
     void oneChangeInAMillionRows_isFoundIn256Megabytes(@TempDir Path directory) throws Exception {
         // These options make H2 compact its file while the table is read, as it otherwise does only on a slow machine.
         String h2 = "jdbc:h2:" + directory.resolve("large") + ";RETENTION_TIME=0;WRITE_DELAY=100";

@@ -618,9 +618,8 @@ class JoinedCallsTest {
     }
 
     /** Beyond its share of the database's locks one transaction is rejected, and disturbs no other call. */
-    @Tag("slow")
     @Tag("mariadb")
-    @Tag("long")
+    @Tag("nightly")
     @Test
     void twentyThousandCallsInOneTransaction_leaveRoomForOthers() throws Exception {
         UserTransaction outer = com.arjuna.ats.jta.UserTransaction.userTransaction();

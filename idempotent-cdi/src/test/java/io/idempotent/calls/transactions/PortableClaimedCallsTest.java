@@ -14,12 +14,12 @@ class PortableClaimedCallsTest {
     private static final String LOCKING_READS = "Derby cannot read past an open claim, see PortableCallsTest";
 
     @Nested
-    @Tag("long")
+    @Tag("nightly")
     @OnDatabases({TestDatabase.HSQLDB, TestDatabase.H2_ORACLE})
     class WithRowVersions extends ClaimedCallsTest {}
 
     @Nested
-    @Tag("long")
+    @Tag("nightly")
     @OnDatabases(TestDatabase.DERBY)
     class WithLockingReads extends ClaimedCallsTest {
         @Test

@@ -20,6 +20,7 @@ import jakarta.ws.rs.core.Response;
 
 import io.idempotent.jaxrs.OutgoingKey;
 import io.idempotent.jaxrs.OutgoingKeyFilter;
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import io.idempotent.testing.LogBook;
 import io.smallrye.mutiny.Uni;
 import org.eclipse.microprofile.context.spi.ThreadContextController;
@@ -27,7 +28,6 @@ import org.eclipse.microprofile.context.spi.ThreadContextProvider;
 import org.eclipse.microprofile.context.spi.ThreadContextSnapshot;
 import org.eclipse.microprofile.faulttolerance.Retry;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,7 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A client request without a key is never sent in silence. No request leaves the client; QuarkusIT has real retries. */
-@Tag("one-runtime")
+@OneRuntime
 class LostKeyTest {
     /** Warnings are logged once for each header. */
     private final String header = "X-" + UUID.randomUUID();

@@ -21,6 +21,7 @@ import jakarta.ws.rs.core.Response;
 import io.idempotent.jaxrs.OutgoingKey;
 import io.idempotent.jaxrs.OutgoingKeyFilter;
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import io.idempotent.jaxrs.fixtures.TestLogin;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,11 +30,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Our client against our server, and against one that only listens. */
-@Tag("deferred")
+@Tag("smoke")
 class OutgoingKeyTest extends AbstractHttpTest {
 
     @Test
-    @Tag("one-runtime")
+    @OneRuntime
     void retriesOfOneCall_carryOneKey() throws Exception {
         try (Client client = ClientBuilder.newClient().register(OutgoingKeyFilter.class)) {
             OutgoingKey key = OutgoingKey.of("it \"is\" one\\call");
@@ -67,7 +68,7 @@ class OutgoingKeyTest extends AbstractHttpTest {
     }
 
     @Test
-    @Tag("one-runtime")
+    @OneRuntime
     void threadsOfTheClient_sendTheKeyOfTheCaller() throws Exception {
         ExecutorService threads = Executors.newSingleThreadExecutor();
         List<String> keys = new CopyOnWriteArrayList<>();

@@ -29,6 +29,7 @@ import io.idempotent.jaxrs.OutgoingKey;
 import io.idempotent.jaxrs.OutgoingKeyFilter;
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.jaxrs.fixtures.Charges;
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.testing.FaultProxy;
 import io.idempotent.testing.Loopback;
@@ -134,7 +135,7 @@ class RealClientsTest extends AbstractHttpTest {
     }
 
     @Test
-    @Tag("one-runtime") // the Rest Client of the tests is Jersey's
+    @OneRuntime // the Rest Client of the tests is Jersey's
     void restClient_withOutgoingKey_getsTheChargeWhoseResponseWasLost() throws Exception {
         try (Bank bank = restClient().register(OutgoingKeyFilter.class).build(Bank.class)) {
             assertIsReplay(OutgoingKey.fresh().during(() -> retried(() -> bank.charge("ann", "rest-client"))));
@@ -143,7 +144,7 @@ class RealClientsTest extends AbstractHttpTest {
     }
 
     @Test
-    @Tag("one-runtime") // the Rest Client of the tests is Jersey's
+    @OneRuntime // the Rest Client of the tests is Jersey's
     void asynchronousRestClient_withKeyParameter_getsTheChargeWhoseResponseWasLost() throws Exception {
         try (Bank bank = restClient().build(Bank.class)) {
             assertIsReplay(retried(() -> bank.chargeLater("ann", "later", "rest-client-later")

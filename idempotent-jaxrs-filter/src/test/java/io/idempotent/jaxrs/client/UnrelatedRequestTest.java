@@ -29,13 +29,13 @@ import jakarta.ws.rs.core.Response;
 
 import io.idempotent.jaxrs.OutgoingKey;
 import io.idempotent.jaxrs.OutgoingKeyFilter;
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import org.eclipse.microprofile.context.spi.ThreadContextController;
 import org.eclipse.microprofile.context.spi.ThreadContextProvider;
 import org.eclipse.microprofile.context.spi.ThreadContextSnapshot;
 import org.eclipse.microprofile.rest.client.RestClientBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,7 +48,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * An outgoing key goes with its call and that call's retries, and with no other request. The client's only thread is held until
  * a test has composed its stages, so that they run on that thread. No request leaves the client.
  */
-@Tag("one-runtime")
+@OneRuntime
 @ParameterizedClass
 @EnumSource
 class UnrelatedRequestTest {

@@ -18,6 +18,7 @@ import jakarta.enterprise.inject.Produces;
 import io.idempotent.internal.store.memory.MemoryStore;
 import io.idempotent.jaxrs.RecordsResource;
 import io.idempotent.jaxrs.fixtures.DoubtDesk;
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.spi.IdempotencyStore;
@@ -31,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** With a custom store, the console shows the store's health, and explains why it has no lists. */
 @Tag("slow")
-@Tag("one-runtime")
+@OneRuntime
 public class CustomStoreConsoleTest {
 
     /** No test rolls a call back, so this store need only say that it is transactional. */

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A node of 1.9.1 compares only the first fingerprint of a request. So each body must leave the one that it left then,
  * or such a node would reject an identical retry.
  */
-@Tag("deferred")
+@Tag("smoke")
 class WrittenBodyFingerprintsTest {
     private static final String RELEASE = "1.9.1-bodies";
     private static final Path DIRECTORY = Store.H2.directory(RELEASE);

@@ -23,12 +23,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * During a rolling upgrade nodes of the last release read what this version writes. So the same requests must leave the same
- * digests, fingerprints and formats as they did then, even if this version could read both. The exception is an outcome
- * that names its caller, which those nodes take for a success without a result.
+ * digests, fingerprints and formats as they did then, even if this version could read both.
  */
-@Tag("deferred")
+@Tag("smoke")
 class WrittenFormatsTest {
-    private static final String LAST_RELEASE = "1.9.1-level-1.3";
+    private static final String LAST_RELEASE = "2.0.0";
     private static final Path DIRECTORY = Store.H2.directory(LAST_RELEASE);
     private static final String SECRET = "idempotent:secret";
 
@@ -43,6 +42,12 @@ class WrittenFormatsTest {
 
     /** In hexadecimal digits: the version of an envelope that names its caller. */
     private static final String WITH_CALLER = "04";
+
+    /** In hexadecimal digits: the length of that envelope, which the outcome follows. */
+    private static final int CALLER_LENGTH = 68;
+
+    /** The hash of this operation's guest differs in each run. */
+    private static final String WITH_CHANGING_GUEST = "account-entity";
 
     /** In hexadecimal digits: the version and state of a Redis value, and its fingerprint. */
     private static final int REDIS_HEAD = 36;
@@ -82,7 +87,15 @@ class WrittenFormatsTest {
 
     @Test
     void resultsAndReplayedExceptions_areUnchanged() {
-        assertUnchangedWithoutACaller(columns -> isResponse(columns) || hasTime(columns) ? "" : hex(columns, "result"));
+        assertUnchanged(columns -> isResponse(columns) || hasTime(columns) ? "" : outcome(columns));
+    }
+
+    @Test
+    void callers_areUnchanged() {
+        assertThat(rowsThen)
+                .anyMatch(row -> !caller(row.getJsonObject("columns")).isEmpty());
+
+        assertUnchanged(columns -> columns.getString("operation").equals(WITH_CHANGING_GUEST) ? "" : caller(columns));
     }
 
     /** The rest depends on the JAX-RS runtime or on the time. */
@@ -90,7 +103,7 @@ class WrittenFormatsTest {
     void versionsOfResponsesAndTimedResults_areUnchanged() {
         assertThat(rowsThen).anyMatch(row -> isResponse(row.getJsonObject("columns")));
 
-        assertUnchangedWithoutACaller(columns -> isResponse(columns) || hasTime(columns) ? versions(columns) : "");
+        assertUnchanged(columns -> isResponse(columns) || hasTime(columns) ? versions(columns) : "");
     }
 
     /** Only operations without a database have the same names in every installation. */
@@ -122,15 +135,6 @@ class WrittenFormatsTest {
         assertThat(byRecord(rowsNow, property)).containsAllEntriesOf(byRecord(rowsThen, property));
     }
 
-    private static void assertUnchangedWithoutACaller(Function<JsonObject, String> property) {
-        Map<String, String> outcomesNow = byRecord(rowsNow, columns -> hex(columns, "result"));
-        Map<String, String> then = byRecord(rowsThen, property);
-        then.keySet().removeIf(record -> outcomesNow.getOrDefault(record, "").startsWith(WITH_CALLER));
-
-        assertThat(then).hasSizeGreaterThan(25);
-        assertThat(byRecord(rowsNow, property)).containsAllEntriesOf(then);
-    }
-
     private static Map<String, String> byRecord(List<JsonObject> rows, Function<JsonObject, String> property) {
         Map<String, String> values = new TreeMap<>();
         for (JsonObject row : rows) {
@@ -155,12 +159,20 @@ class WrittenFormatsTest {
     }
 
     private static boolean isResponse(JsonObject columns) {
-        return RESPONSE_KINDS.stream().anyMatch(hex(columns, "result")::startsWith);
+        return RESPONSE_KINDS.stream().anyMatch(outcome(columns)::startsWith);
     }
 
-    /** An exception beside its response now always has the stricter of two rules, which the last release reads, too. */
     private static String versions(JsonObject columns) {
-        return hex(columns, "result").substring(0, VERSIONS).replace("010b00", "010b01");
+        return outcome(columns).substring(0, VERSIONS);
+    }
+
+    private static String caller(JsonObject columns) {
+        String result = hex(columns, "result");
+        return result.startsWith(WITH_CALLER) ? result.substring(0, CALLER_LENGTH) : "";
+    }
+
+    private static String outcome(JsonObject columns) {
+        return hex(columns, "result").substring(caller(columns).length());
     }
 
     private static boolean hasTime(JsonObject columns) {

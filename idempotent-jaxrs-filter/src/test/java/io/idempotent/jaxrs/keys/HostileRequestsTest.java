@@ -39,7 +39,7 @@ class HostileRequestsTest extends AbstractHttpTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("nightly")
     void manyRejectedRequests_storeNothing() throws Exception {
         assertRejectedWithoutATrace(Soak.length(5_000, 1_000_000));
     }

@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 import jakarta.json.Json;
 
 import io.idempotent.jaxrs.fixtures.GoldenServer;
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import io.idempotent.testing.Page;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Follows the runbook of {@code docs/operations/runbooks.md}: the tenant "north" leaves the database that it shares with "south". */
 @Tag("slow")
-@Tag("one-runtime")
+@OneRuntime
 class TenantMoveTest {
     /** Matches a {@code psql} command, or the assignment of a variable. */
     private static final Pattern COMMAND =

@@ -26,6 +26,7 @@ import io.idempotent.it.hidden.Disturbances;
 import io.idempotent.it.hidden.Hiders;
 import io.idempotent.it.hidden.Wire;
 import io.idempotent.jaxrs.fixtures.DoubtDesk;
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import io.idempotent.jaxrs.fixtures.PoolDuringCommit;
 import io.idempotent.jaxrs.fixtures.RetryNode;
 import io.idempotent.testing.Eventually;
@@ -38,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** A result changes during the commit, as JPA's flush changes it, on pools that cannot all write at that moment. */
 @Tag("slow")
-@Tag("one-runtime")
+@OneRuntime
 class ChangeDuringCommitTest {
     private static final String FLUSHED = "{\"version\":1}";
     private static final String WARNING = "IDEMPOTENT-487";

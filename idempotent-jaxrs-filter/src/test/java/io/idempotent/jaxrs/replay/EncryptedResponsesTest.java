@@ -14,6 +14,7 @@ import javax.tools.ToolProvider;
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.jaxrs.fixtures.Database;
 import io.idempotent.jaxrs.fixtures.Deliveries;
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.jaxrs.fixtures.TestLogin;
 import io.idempotent.jaxrs.fixtures.Types;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The setting encrypts HTTP responses, and so does the codec that the manual of 1.0.0 had users copy. */
-@Tag("one-runtime")
+@OneRuntime
 class EncryptedResponsesTest {
     private static final Path CODEC = Path.of(
             System.getProperty("basedir", "."),

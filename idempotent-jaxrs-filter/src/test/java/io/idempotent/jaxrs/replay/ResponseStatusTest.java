@@ -8,8 +8,8 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import io.idempotent.testing.Eventually;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -108,7 +108,7 @@ class ResponseStatusTest extends AbstractHttpTest {
 
     /** Its pieces are sent after the runtime has written the response, which is empty so far. */
     @Test
-    @Tag("one-runtime")
+    @OneRuntime
     void responseInChunksOfJersey_isDoneAndGone() throws Exception {
         HttpResponse<byte[]> first = send(post(ann("desk/chunks", "c-1"), "text/plain", "x"));
         HttpResponse<byte[]> second = send(post(ann("desk/chunks", "c-1"), "text/plain", "x"));

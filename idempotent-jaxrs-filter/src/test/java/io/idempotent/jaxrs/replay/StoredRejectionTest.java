@@ -51,7 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A request fails because a call within it is in progress elsewhere. A response that asks for a retry is never stored. */
-@Tag("deferred")
+@Tag("smoke")
 public class StoredRejectionTest {
     private static RedisProcess redis;
     private static RunningServer server;

@@ -25,6 +25,7 @@ import jakarta.ws.rs.container.ContainerResponseFilter;
 import io.idempotent.AnonymousAccess;
 import io.idempotent.Idempotent;
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The database fails between a call's commit and the write of its response. */
-@Tag("one-runtime")
+@OneRuntime
 @Tag("slow")
 class UnstoredResponseTest {
     private static final String FAILS = "X-Database-Fails";

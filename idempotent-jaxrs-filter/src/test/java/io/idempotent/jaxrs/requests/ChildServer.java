@@ -30,6 +30,8 @@ final class ChildServer implements AutoCloseable {
                         Jdk.own().program("java"),
                         "-Xmx" + heapMegabytes + "m",
                         "-XX:+UseSerialGC",
+                        // RESTEasy brings a Jandex that is too old for Weld.
+                        "-Dorg.jboss.weld.discovery.disableJandexDiscovery=true",
                         "-Djava.io.tmpdir=" + temporary,
                         "-cp",
                         ClassPath.whole(),

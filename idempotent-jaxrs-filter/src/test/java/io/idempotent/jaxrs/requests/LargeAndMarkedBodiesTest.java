@@ -205,7 +205,7 @@ class LargeAndMarkedBodiesTest {
         }
     }
 
-    @Tag("deferred")
+    @Tag("smoke")
     @ParameterizedTest
     @ValueSource(strings = {"database", "redis", "both"})
     void otherStores_compareByValueToo(String store) throws Exception {
@@ -216,7 +216,7 @@ class LargeAndMarkedBodiesTest {
     }
 
     /** {@link ChangedComparisonTest} has the same case for a database. */
-    @Tag("deferred")
+    @Tag("smoke")
     @Test
     void recordInRedisFromBeforeAChangedComparison_isComparedByValue() throws Exception {
         Spelling first = json("large", order(LARGE));

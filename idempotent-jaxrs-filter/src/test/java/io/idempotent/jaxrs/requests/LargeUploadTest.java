@@ -61,7 +61,7 @@ class LargeUploadTest {
 
     /** With {@code -Dsoak} the limit is a gigabyte. */
     @Test
-    @Tag("long")
+    @Tag("nightly")
     void bodyOfTheLimit_isReadWholeAndLeavesNoFile_andNotAByteMore() throws Exception {
         long limit = Soak.length(2 * HEAP, 1024) * MEGABYTE;
         try (ChildServer server = ChildServer.started(directory, HEAP, limit)) {

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import jakarta.json.Json;
 
 import io.idempotent.jaxrs.fixtures.GoldenServer;
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.Page;
 import io.idempotent.testing.TestDatabase;
@@ -35,7 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * gets its retry. The nodes share only their database, and take turns because a process has one CDI container.
  */
 @Tag("slow")
-@Tag("one-runtime")
+@OneRuntime
 class TokenRotationTest {
     private static final String OLD_KEY = "k1:" + "A".repeat(44);
     private static final String NEW_KEY = "k2:" + "B".repeat(44);

@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A reader interceptor begins the transaction, and the resource method commits it. */
-@Tag("deferred")
+@Tag("smoke")
 public class OwnCommitTest {
     private static final TransactionManager MANAGER = com.arjuna.ats.jta.TransactionManager.transactionManager();
 

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.Jdk;
 
 /**
  * A class data sharing archive, which saves about a fifth of a server's start. One process records its classes, and writes
@@ -23,26 +24,22 @@ import io.idempotent.testing.Eventually;
  */
 public final class ClassArchive {
     private static final Duration WRITING_LIMIT = Duration.ofMinutes(6);
-    private static final Map<List<?>, ClassArchive> ALL = new HashMap<>();
+    private static final Map<String, ClassArchive> ALL = new HashMap<>();
 
     /** The JVM would list each class that it cannot archive, and so hide the last lines of the server's log. */
     private static final String QUIET = "-Xlog:disable";
 
-    private final Path javaHome;
     private final Path file;
     private final AtomicBoolean hasRecorder = new AtomicBoolean();
 
-    private ClassArchive(String program, Path javaHome) {
-        this.javaHome = javaHome;
-        Path directory =
-                Path.of(System.getProperty("payara.jar")).toAbsolutePath().resolveSibling("archives");
-        this.file =
-                EmptyDirectory.at(directory.resolve(program + "-" + ALL.size())).resolve("classes.jsa");
+    private ClassArchive(String program) {
+        Path directory = PayaraMicro.jar().resolveSibling("archives").resolve(program);
+        this.file = EmptyDirectory.at(directory).resolve("classes.jsa");
     }
 
     /** Returns the archive of a program, all of whose processes must have the same class path. */
-    public static synchronized ClassArchive of(String program, Path javaHome) {
-        return ALL.computeIfAbsent(List.of(program, javaHome), key -> new ClassArchive(program, javaHome));
+    public static synchronized ClassArchive of(String program) {
+        return ALL.computeIfAbsent(program, ClassArchive::new);
     }
 
     /** Returns the JVM options that use the archive, or none as long as it has not been written. */
@@ -52,7 +49,7 @@ public final class ClassArchive {
 
     /** Is empty if another process records or has recorded. It is also empty if the JDK has no archive to build on. */
     public Optional<Recording> record() {
-        boolean isPossible = Files.exists(javaHome.resolve("lib/server/classes.jsa"));
+        boolean isPossible = Files.exists(Jdk.own().home().resolve("lib/server/classes.jsa"));
         return isPossible && hasRecorder.compareAndSet(false, true) ? Optional.of(new Recording()) : Optional.empty();
     }
 

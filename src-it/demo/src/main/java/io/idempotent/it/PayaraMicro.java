@@ -66,31 +66,24 @@ public final class PayaraMicro implements AutoCloseable {
             String readyPath,
             Map<String, String> environment,
             List<String> arguments) {
-        return start(Jdk.own(), jar, war, directory, readyPath, environment, arguments);
-    }
-
-    /** The same on another JDK. */
-    public static PayaraMicro start(
-            Jdk jdk,
-            Path jar,
-            Path war,
-            Path directory,
-            String readyPath,
-            Map<String, String> environment,
-            List<String> arguments) {
         List<String> switches = new ArrayList<>(List.of("--deploy", war.toString(), "--contextroot", "/"));
         switches.addAll(arguments);
         int port = Loopback.freePort();
-        return launch(command(jdk, jar, directory, port, switches), directory, port, readyPath, environment);
+        return launch(command(jar, directory, port, switches), directory, port, readyPath, environment);
     }
 
     /** Starts the server with both JIT compilers, as in production. The switches name its applications. */
     public static PayaraMicro startForBenchmark(
             Path directory, List<String> switches, String readyPath, Map<String, String> environment) {
         int port = Loopback.freePort();
-        List<String> command = command(Jdk.own(), Path.of(System.getProperty("payara.jar")), directory, port, switches);
+        List<String> command = command(jar(), directory, port, switches);
         command.remove(ServerJvm.ONE_COMPILER);
         return launch(command, directory, port, readyPath, environment);
+    }
+
+    /** Returns the server's jar, which the build has downloaded. */
+    public static Path jar() {
+        return Path.of(System.getProperty("payara.jar")).toAbsolutePath();
     }
 
     private static PayaraMicro launch(
@@ -145,15 +138,14 @@ public final class PayaraMicro implements AutoCloseable {
     /**
      * How the server is called.
      *
-     * @param jdk the JDK that runs it
      * @param jar the server
      * @param directory where it may write
      * @param port of its HTTP interface
      * @param deployment the switches that name applications
      */
-    public static List<String> command(Jdk jdk, Path jar, Path directory, int port, List<String> deployment) {
+    public static List<String> command(Path jar, Path directory, int port, List<String> deployment) {
         List<String> command = new ArrayList<>(List.of(
-                jdk.program("java"),
+                Jdk.own().program("java"),
                 "-Djava.io.tmpdir=" + created(directory.resolve("tmp")),
                 "-Dh2.bindAddress=" + Loopback.HOST,
                 // Payara 7 starts its services in parallel, and can then hang before it deploys anything.

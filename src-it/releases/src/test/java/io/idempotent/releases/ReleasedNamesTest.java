@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The names that clients and dashboards know from the previous release are still there. */
-@Tag("slow")
 @Tag("smoke")
 class ReleasedNamesTest {
     private final Release release = Release.previous();

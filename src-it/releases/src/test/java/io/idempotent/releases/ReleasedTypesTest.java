@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A program that was compiled against the last release compiles and links against today's jars. */
-@Tag("slow")
 @Tag("smoke")
 class ReleasedTypesTest {
     private static final Path MODULE = Release.project().resolve("src-it/releases");

@@ -10,7 +10,6 @@ import io.idempotent.it.archive.module.Alive;
 import io.idempotent.it.archive.module.Payments;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
-import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.archive.Libraries;
@@ -44,7 +43,7 @@ class PayaraReadinessIT {
 
     private static String readinessOf(WebArchive war) {
         Deployment worker = Deployment.of("worker", war, "index.html");
-        try (PayaraMicroServer server = new PayaraMicroServer("Payara readiness", Payara.V7)) {
+        try (PayaraMicroServer server = new PayaraMicroServer("Payara readiness")) {
             server.start(Map.of(), List.of(worker));
             Eventually.holds(Duration.ofMinutes(1), () -> server.log().contains("started with 1 operation"));
             // The WAR can respond before Payara has completed its deployment.

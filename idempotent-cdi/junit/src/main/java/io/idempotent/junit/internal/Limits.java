@@ -102,8 +102,10 @@ final class Limits {
                 new ArrayList<>(server.map(TestServer::drainUnsupportedUses).orElse(List.of()));
         limits.addAll(MissingBeans.explain(causes, tests, runsEjbs));
         brokenService(causes).ifPresent(limits::add);
-        conflict(causes).ifPresent(limits::add);
-        unknownJpaVersion(causes).ifPresent(limits::add);
+        OlderApis.explain()
+                .filter(_ -> !isPlainAssertion(failure))
+                .or(() -> conflict(causes))
+                .ifPresent(limits::add);
         if (isTransactional(context)) {
             limits.add(TRANSACTIONAL);
         }
@@ -191,9 +193,7 @@ final class Limits {
                 .flatMap(error -> Stream.concat(
                         CLASS_NAME.matcher(error.toString()).results().map(MatchResult::group),
                         Stream.of(error.getStackTrace()).limit(1).map(StackTraceElement::getClassName)))
-                .flatMap(type -> ProjectClasses.jarsWith(type.replace('.', '/') + ".class")
-                        .limit(1))
-                .map(jar -> jar.toString().replaceFirst(".*/", ""))
+                .flatMap(type -> ProjectClasses.findJarName(type).stream())
                 .distinct()
                 .toList();
         return jars.isEmpty()
@@ -202,20 +202,6 @@ final class Limits {
                         "@IdempotentTest has met libraries whose versions conflict: " + String.join(", ", jars)
                                 + ". Find out with 'mvn dependency:tree -Dverbose' which of your dependencies brings the older"
                                 + " one, and remove it or raise its version; see docs/reference/test-kit.md#what-idempotenttest-cannot-run.");
-    }
-
-    /** Hibernate looks up the XML schema for the version of a JPA descriptor, and throws if it has none. */
-    private static Optional<String> unknownJpaVersion(List<Throwable> causes) {
-        return passes(
-                        causes,
-                        frame -> frame.getClassName().startsWith("org.hibernate.boot.xsd.")
-                                && frame.getMethodName().equals("jpaXsd"))
-                ? Optional.of("@IdempotentTest runs JPA on a Hibernate that does not know the version of your"
-                        + " persistence.xml or orm.xml. If the file has no version, add version=\"3.0\" and"
-                        + " xmlns=\"https://jakarta.ee/xml/ns/persistence\" (for orm.xml, with /orm) to its root element."
-                        + " For version 3.2, which belongs to Jakarta EE 11, add"
-                        + " org.hibernate.orm:hibernate-core 7 in test scope.")
-                : Optional.empty();
     }
 
     private static boolean passes(List<Throwable> causes, Predicate<StackTraceElement> frame) {

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -142,5 +143,12 @@ final class ProjectClasses {
         } catch (ClassNotFoundException | LinkageError | SecurityException incomplete) {
             return Stream.empty();
         }
+    }
+
+    /** Returns the file name of the jar that a class is loaded from. */
+    static Optional<String> findJarName(String type) {
+        return jarsWith(type.replace('.', '/') + ".class")
+                .findFirst()
+                .map(jar -> jar.toString().replaceFirst(".*/", ""));
     }
 }

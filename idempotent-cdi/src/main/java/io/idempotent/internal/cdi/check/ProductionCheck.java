@@ -48,7 +48,7 @@ public final class ProductionCheck {
         Definition definition = check.apply(actual, problems);
         if (problems.isEmpty() && production.isPresent()) {
             List<Problem> errors = new ArrayList<>();
-            Definition unused = check.apply(production.get(), errors);
+            var _ = check.apply(production.get(), errors);
             errors.forEach(this::warn);
         }
         return definition;

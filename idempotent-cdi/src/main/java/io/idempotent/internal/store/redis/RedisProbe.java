@@ -160,7 +160,7 @@ public final class RedisProbe {
         AtomicInteger successes = new AtomicInteger();
         AtomicInteger failures = new AtomicInteger();
         for (CompletableFuture<Object> reply : replies) {
-            CompletableFuture<?> unused = reply.whenComplete((value, failure) -> {
+            var _ = reply.whenComplete((value, failure) -> {
                 if (failure == null && successes.incrementAndGet() == needed) {
                     quorum.complete(true);
                 } else if (failure != null && failures.incrementAndGet() > replies.size() - needed) {

@@ -91,7 +91,7 @@ final class RedisSender implements AutoCloseable {
         try {
             String name = "idempotent";
             // Check whether the client has a NameMapper, which rewrites Redis keys, by seeing whether it changes a
-            // sample name. The mapper is not read directly, because Redisson 3 and 4 store it in different places.
+            // sample name. The mapper is not read directly, because a client can have it in either of two places.
             boolean isMapped =
                     !((RedissonObject) client.getBucket(name)).getRawName().equals(name);
             if (isMapped) {

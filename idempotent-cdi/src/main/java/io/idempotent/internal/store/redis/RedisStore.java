@@ -245,7 +245,7 @@ public final class RedisStore implements IdempotencyStore, RecordCache, JobStore
      */
     @SuppressWarnings("FutureReturnValueIgnored") // thenCompose awaits the future of the release request.
     private void releaseAfter(CompletableFuture<?> acquire, Hold hold) {
-        CompletableFuture<?> unused = acquire.handle((reply, failure) -> sender.byScript(scripts.release(hold)))
+        var _ = acquire.handle((reply, failure) -> sender.byScript(scripts.release(hold)))
                 .thenCompose(release -> release)
                 .whenComplete((reply, failure) -> {
                     if (failure != null) {

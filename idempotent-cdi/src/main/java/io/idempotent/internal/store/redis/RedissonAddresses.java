@@ -40,10 +40,9 @@ final class RedissonAddresses extends Config {
                 .flatMap(mode -> all("sentinelAddresses", mode.getSentinelAddresses(), mode.getDatabase()));
     }
 
-    /** A cluster has no {@code database} in Redisson 3. */
     private Stream<Address> ofCluster() {
         return Stream.ofNullable(getClusterServersConfig())
-                .flatMap(mode -> all("nodeAddresses", mode.getNodeAddresses(), 0));
+                .flatMap(mode -> all("nodeAddresses", mode.getNodeAddresses(), mode.getDatabase()));
     }
 
     private Stream<Address> ofReplicas() {

@@ -48,27 +48,16 @@ record RedissonFile(String path) {
     private Config parse(String yaml) {
         Config config;
         try {
-            config = createStrictParser().fromYAML(yaml, Config.class);
-        } catch (Exception wrong) {
-            // Exception is caught because Redisson 3 declares an IOException here and Redisson 4 does not.
+            // A misspelled "database" would hide the records. Redisson skips unknown properties, unless it is told to
+            // ignore their case.
+            config = new ConfigSupport(true).fromYAML(yaml, Config.class);
+        } catch (RuntimeException wrong) {
             throw reject(YamlErrors.explain(wrong));
         }
         if (config == null) {
             throw reject("it has no property; add a section such as 'singleServerConfig'");
         }
         return config;
-    }
-
-    /**
-     * A misspelled {@code database} would hide the records. Redisson 4.9 skips unknown properties, unless it is told to
-     * ignore their case. Redisson 3 lacks that option, and always rejects them.
-     */
-    private static ConfigSupport createStrictParser() {
-        try {
-            return ConfigSupport.class.getConstructor(boolean.class).newInstance(true);
-        } catch (ReflectiveOperationException redisson3) {
-            return new ConfigSupport();
-        }
     }
 
     private IllegalArgumentException reject(String explanation) {

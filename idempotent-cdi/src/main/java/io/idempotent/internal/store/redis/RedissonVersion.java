@@ -11,7 +11,7 @@ import org.redisson.api.RedissonClient;
  */
 public final class RedissonVersion {
     /** The lowest supported version of Redisson. */
-    public static final String LOWEST = "3.48";
+    public static final String LOWEST = "4.0";
 
     private RedissonVersion() {}
 
@@ -25,7 +25,7 @@ public final class RedissonVersion {
      * because shaded jars have no version number to read.
      */
     public static boolean isSupported() {
-        return ServerLookup.hasClass("org.redisson.config.EqualJitterDelay");
+        return ServerLookup.hasClass("org.redisson.config.NameMapper");
     }
 
     /** Returns whether the application provides its own {@link RedissonClient} bean. */

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -125,7 +124,7 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     private void connect(RedisClient node, String name) {
-        CompletionStage<?> unused = node.connectAsync().whenComplete((made, failure) -> {
+        var _ = node.connectAsync().whenComplete((made, failure) -> {
             if (failure == null) {
                 take(made.getChannel(), name);
             } else {

@@ -18,16 +18,13 @@ final class YamlErrors {
         if (Problem.causes(wrong).anyMatch(ReaderException.class::isInstance)) {
             return "it has a control character, as in the encoding UTF-16; save it as plain text in UTF-8";
         }
-        String place = findLineOfSnakeYaml(wrong)
-                .or(() -> findLineOfJackson(wrong))
-                .map(line -> "line " + line)
-                .orElse("it");
+        String place = findLine(wrong).map(line -> "line " + line).orElse("it");
         return place + " is not valid YAML, or has a name or a value that this version of Redisson does not accept;"
                 + " check its spelling, indentation, colon and quotes, and use only plain spaces";
     }
 
     /** The innermost error has the faulty property, and the outer ones have the sections around it. */
-    private static Optional<Integer> findLineOfSnakeYaml(Exception wrong) {
+    private static Optional<Integer> findLine(Exception wrong) {
         return Problem.causes(wrong)
                 .filter(MarkedYAMLException.class::isInstance)
                 .map(MarkedYAMLException.class::cast)
@@ -41,18 +38,5 @@ final class YamlErrors {
         return Optional.ofNullable(error.getContextMark())
                 .filter(start -> error instanceof ScannerException)
                 .or(() -> Optional.ofNullable(error.getProblemMark()));
-    }
-
-    /** Redisson 3 sets the properties with Jackson, which an application with Redisson 4 need not have. */
-    private static Optional<Integer> findLineOfJackson(Exception wrong) {
-        try {
-            Object location = wrong.getClass().getMethod("getLocation").invoke(wrong);
-            return location == null
-                    ? Optional.empty()
-                    : Optional.of(
-                            (Integer) location.getClass().getMethod("getLineNr").invoke(location));
-        } catch (ReflectiveOperationException notOfJackson) {
-            return Optional.empty();
-        }
     }
 }

@@ -11,7 +11,7 @@ import io.idempotent.internal.support.settings.ServerLookup;
  * connection pool are in {@link PayaraPool}.
  *
  * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0. Tests: {@code ServerSuite} deploys a specializing bean and runs
- * Flyway, {@code RedeployIT} finds leaked threads, {@code PayaraMicro7IT} deploys a repository.
+ * Flyway, {@code RedeployIT} finds leaked threads, {@code PayaraMicroIT} deploys a repository.
  */
 public final class GlassFish {
     private GlassFish() {}

@@ -79,7 +79,7 @@ public final class Unis {
      */
     public static Object eager(Start start) throws Exception {
         Object stage = start.start(method -> subscribe(method.call(), Context.empty()));
-        return lazy(unused -> stage);
+        return lazy(_ -> stage);
     }
 
     public static Object failed(Throwable failure) {

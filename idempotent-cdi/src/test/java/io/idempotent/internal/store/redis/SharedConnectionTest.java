@@ -101,7 +101,7 @@ class SharedConnectionTest {
 
     /** The 150 bytes cover the longest replies on the shared connection. */
     @Test
-    @Tag("long")
+    @Tag("nightly")
     void wireCorruptedAtEveryByte_givesNobodyAnothersReply() throws Exception {
         spoil(150);
     }

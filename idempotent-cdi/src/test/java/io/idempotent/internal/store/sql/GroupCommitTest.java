@@ -54,7 +54,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
         value = {TestDatabase.POSTGRESQL, TestDatabase.MARIADB},
         fast = TestDatabase.POSTGRESQL)
 @Tag("mariadb")
-@Tag("deferred")
+@Tag("smoke")
 class GroupCommitTest extends AbstractSqlTest {
     private LogBook log;
 

@@ -57,7 +57,7 @@ public class LockedTableTest extends Samples {
     }
 
     @Test
-    @Tag("long")
+    @Tag("nightly")
     void onDerby_callsAreUnavailable() throws Exception {
         try (SqlFixture fixture = SqlFixture.start(TestDatabase.DERBY, 10)) {
             SqlStore store = new SqlStore(fixture.database(SHORT));

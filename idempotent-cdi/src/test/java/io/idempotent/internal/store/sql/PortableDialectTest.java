@@ -203,7 +203,7 @@ class PortableDialectTest extends AbstractSqlTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("nightly")
     void reservationOfAClaimedKey_isInProgress() throws Exception {
         Digest digest = anyDigest();
         other.runs(() -> {
@@ -215,7 +215,7 @@ class PortableDialectTest extends AbstractSqlTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("nightly")
     void claimOfAReleasedKeyThatAnotherTransactionHasClaimed_isInProgress_unlessItsTransactionIsLost()
             throws Exception {
         Digest digest = anyDigest();
@@ -234,7 +234,7 @@ class PortableDialectTest extends AbstractSqlTest {
 
     /** The reply "in progress" would make a job skip a run that no other call performs. */
     @Test
-    @Tag("long")
+    @Tag("nightly")
     void timedOutInsert_isNotInProgress_ifOtherKeysCannotBeWrittenEither() throws Exception {
         try (SqlFixture stalled = SqlFixture.start(database, 10)) {
             // Makes each insert wait for the first one.

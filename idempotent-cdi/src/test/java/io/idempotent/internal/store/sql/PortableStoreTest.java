@@ -34,7 +34,7 @@ class PortableStoreTest {
     }
 
     @Nested
-    @Tag("long")
+    @Tag("nightly")
     @OnDatabases({TestDatabase.DERBY, TestDatabase.HSQLDB, TestDatabase.H2_ORACLE})
     class ReadingFirst extends SqlStoreTest.SqlStoreContract {
         @Override
@@ -44,12 +44,12 @@ class PortableStoreTest {
     }
 
     @Nested
-    @Tag("long")
+    @Tag("nightly")
     @OnDatabases({TestDatabase.DERBY, TestDatabase.HSQLDB, TestDatabase.H2_ORACLE})
     class Renewals extends RenewalTest {}
 
     @Nested
-    @Tag("long")
+    @Tag("nightly")
     @OnDatabases({TestDatabase.DERBY, TestDatabase.HSQLDB, TestDatabase.H2_ORACLE})
     class Conditions extends StatementConditionsTest {
         @Test
@@ -59,12 +59,12 @@ class PortableStoreTest {
     }
 
     @Nested
-    @Tag("long")
+    @Tag("nightly")
     @OnDatabases({TestDatabase.DERBY, TestDatabase.HSQLDB, TestDatabase.H2_ORACLE})
     class Revocations extends RevocationTest {}
 
     @Nested
-    @Tag("long")
+    @Tag("nightly")
     @OnDatabases({TestDatabase.DERBY, TestDatabase.HSQLDB, TestDatabase.H2_ORACLE})
     class CommitPoints extends CommitPointTest {
         @Test
@@ -96,7 +96,7 @@ class PortableStoreTest {
     }
 
     @Nested
-    @Tag("long")
+    @Tag("nightly")
     @OnDatabases({TestDatabase.DERBY, TestDatabase.HSQLDB, TestDatabase.H2_ORACLE})
     class Hammer extends HammerTest {
         @Test

@@ -37,6 +37,7 @@ import io.idempotent.spi.Renewal;
 import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
 import io.idempotent.testing.OnDatabases;
+import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,9 +52,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Every statement that changes a row must recheck the state that was read before. Each test changes the row between the
  * read and the write, or sends the statement for a row that it must not change.
  */
-@OnDatabases
+@OnDatabases(fast = {TestDatabase.H2, TestDatabase.POSTGRESQL, TestDatabase.MARIADB})
 @Tag("smoke")
-@Tag("slow")
 class StatementConditionsTest extends AbstractSqlTest {
 
     @BeforeEach

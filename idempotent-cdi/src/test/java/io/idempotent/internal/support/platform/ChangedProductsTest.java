@@ -32,7 +32,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A product that lacks a name causes one warning. The server tests check that the real products cause none. */
-@Tag("slow")
 @Tag("smoke")
 class ChangedProductsTest {
     /** The stand-ins for Vert.x have the shape of version 5, and a context in which {@code @Transactional} is active. */

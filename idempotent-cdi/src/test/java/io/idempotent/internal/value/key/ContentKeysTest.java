@@ -201,13 +201,21 @@ class ContentKeysTest {
         assertThat(keysOfDifferentValues()).doesNotHaveDuplicates().isEqualTo(keysOfDifferentValues());
     }
 
+    /** Hibernate creates a bag with elements only inside a session. */
+    private static final class LoadedBag extends PersistentBag<String> {
+        LoadedBag(String element) {
+            collection = new ArrayList<>(List.of(element));
+            setInitialized();
+        }
+    }
+
     @Test
     void orderOfSetsAndMaps_andTheirImplementation_doNotCount() throws IOException {
         assertThat(key(new LinkedHashSet<>(List.of(1, 2)))).isEqualTo(key(new LinkedHashSet<>(List.of(2L, 1L))));
         assertThat(key(new GenericData.Array<>(
                         Schema.createArray(Schema.create(Schema.Type.STRING)), List.of(new Utf8("a")))))
                 .isEqualTo(key(List.of("a")));
-        assertThat(key(new PersistentBag<>(null, new ArrayList<>(List.of("a")))))
+        assertThat(key(new LoadedBag("a")))
                 .isEqualTo(key(new IndirectList<>(List.of("a"))))
                 .isEqualTo(key(List.of("a")));
         try (var json = Json.createReader(new StringReader("{\"b\": [1.5], \"a\": \"\"}"))) {

@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import jakarta.ws.rs.core.Configuration;
 import jakarta.ws.rs.core.Response;
 
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import io.idempotent.testing.ChangedProduct;
 import io.idempotent.testing.ChangedProduct.Outcome;
 import org.glassfish.jersey.message.internal.OutboundJaxrsResponse;
@@ -25,9 +26,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A runtime that lacks a name causes one warning. Jersey and Jackson are real here, and Quarkus has stand-ins. */
-@Tag("slow")
 @Tag("smoke")
-@Tag("one-runtime")
+@OneRuntime
 class ChangedRuntimesTest {
     private static final String QUARKUS = "org.jboss.resteasy.reactive.server";
 

@@ -8,12 +8,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import org.junit.jupiter.api.Tag;
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-@Tag("one-runtime")
+@OneRuntime
 class EntityGraphTest {
     private final AtomicInteger comparisons = new AtomicInteger();
 

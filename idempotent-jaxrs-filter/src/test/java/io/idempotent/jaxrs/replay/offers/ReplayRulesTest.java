@@ -7,6 +7,7 @@ import java.util.UUID;
 
 import jakarta.ws.rs.core.StreamingOutput;
 
+import io.idempotent.jaxrs.fixtures.OneRuntime;
 import io.idempotent.jaxrs.internal.replay.ExchangeRules;
 import io.idempotent.jaxrs.internal.replay.ProviderRules;
 import io.idempotent.jaxrs.internal.replay.ResponsePipeline;
@@ -14,7 +15,6 @@ import io.idempotent.jaxrs.replay.offers.Offer.Behind;
 import io.idempotent.jaxrs.replay.offers.Offer.Endpoint;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -117,7 +117,7 @@ class ReplayRulesTest
 
     /** The library does not see the error response, so only Jersey's listener can tell it that the request is over. */
     @Test
-    @Tag("one-runtime")
+    @OneRuntime
     void asynchronousResponseThatEndsUnseen_isGone() {
         Offer offer = new Offer(OPAQUE, Endpoint.STAGE);
         offer.filteredBy((request, response) -> {

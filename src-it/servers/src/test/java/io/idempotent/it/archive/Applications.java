@@ -117,21 +117,10 @@ public final class Applications {
                 .setWebXML(new StringAsset(webXmlOfTheGuide()));
     }
 
-    /** The scenarios with the older line of Redisson. */
-    public static Deployment onRedisson3(String name) {
-        return Deployment.of(
-                name, scenariosWar(Libraries.of(BuildOutputs.files("../redisson3/target/libraries"))), SCENARIOS_READY);
-    }
-
     /** The scenarios alone, in a program that was built with its server. */
     public static Applications program() {
         return new Applications(
                 new Deployment("", Path.of(""), SCENARIOS_READY), Optional.empty(), Optional.empty(), List.of());
-    }
-
-    /** The scenarios for a server on which they cannot run. */
-    public static Deployment unsupported(String name) {
-        return scenariosWith(name).refused();
     }
 
     public List<Deployment> all() {

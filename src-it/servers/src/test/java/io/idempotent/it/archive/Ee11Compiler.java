@@ -23,7 +23,7 @@ import org.jboss.shrinkwrap.api.spec.JavaArchive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Compiles small programs against the APIs of Jakarta EE 11, as WildFly Preview has them. The build itself is on Jakarta EE 10. */
+/** Compiles small programs against the APIs of Jakarta EE 11, as WildFly Preview has them. */
 public final class Ee11Compiler {
     private static final Pattern TYPE = Pattern.compile("public (?:class|interface) (\\w+)");
 
@@ -52,7 +52,7 @@ public final class Ee11Compiler {
                 arguments.add(Files.writeString(directory.resolve(name + ".java"), "package shop;\n" + source)
                         .toString());
             }
-            // In this process, the processor would find the older Hibernate of the tests.
+            // In this process, the processor would find the other Hibernate of the tests.
             Process javac =
                     new ProcessBuilder(arguments).redirectErrorStream(true).start();
             String messages = new String(javac.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

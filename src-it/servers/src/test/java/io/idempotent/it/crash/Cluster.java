@@ -14,7 +14,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.idempotent.it.EmptyDirectory;
-import io.idempotent.it.server.Payara;
 import io.idempotent.testing.RedisProcess;
 
 import static java.util.Map.entry;
@@ -59,8 +58,7 @@ final class Cluster implements AutoCloseable {
     private List<Node> nodes() {
         try {
             Path war = Overlay.war(Path.of(System.getProperty("sample.war")), directory.resolve("crash.war"));
-            Node.Installed installed =
-                    new Node.Installed(Payara.V7, war, "api/ledger", directory, Overlay.database(directory));
+            Node.Installed installed = new Node.Installed(war, "api/ledger", directory, Overlay.database(directory));
             return List.of(
                     opened(Node.start("a", installed, environment(true))),
                     opened(Node.start("b", installed, environment(false))));

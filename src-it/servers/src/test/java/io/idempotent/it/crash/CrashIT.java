@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,7 +32,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("long")
+@Isolated("Its leases are short, so the nodes need the machine for themselves")
 class CrashIT {
     private static final int NOTIFICATIONS = 100;
     private static final int TIMES = Soak.length(3, 5);
@@ -51,6 +52,7 @@ class CrashIT {
         cluster.gatekeeper().calm();
     }
 
+    @Tag("nightly")
     @ParameterizedTest(name = "{0} {1}")
     @MethodSource("kills")
     void killedNode_leavesNothingDoubledAndNothingLost(String resource, List<Point> points) throws Exception {
@@ -93,6 +95,7 @@ class CrashIT {
                 .map(held -> Arguments.of(resource, held));
     }
 
+    @Tag("nightly")
     @Test
     void nodeKilledAfterSingleReservations_leavesNothingDoubledAndNothingLost() throws Exception {
         assertRight(round(
@@ -103,6 +106,7 @@ class CrashIT {
                 round -> round.killNodeAt(List.of(Point.AFTER_RESERVATION))));
     }
 
+    @Tag("nightly")
     @Test
     void nodeKilledAroundAGroupCommit_leavesNothingDoubledAndNothingLost() throws Exception {
         assertRight(round(
@@ -113,18 +117,21 @@ class CrashIT {
                 Round::killNodeWithGroups));
     }
 
+    @Tag("nightly")
     @Test
     void nodeKilledDuringARenewal_leavesNothingDoubledAndNothingLost() throws Exception {
         assertRight(round(
                 "kill -9 of a node " + Point.IN_RENEWAL, CommitPointVariant.AS_IT_IS, Round::killNodeDuringARenewal));
     }
 
+    @Tag("nightly")
     @ParameterizedTest(name = "{0}")
     @EnumSource(names = {"AFTER_REDIS_ACQUIRE", "IN_METHOD", "AFTER_COMMIT", "BEFORE_RESPONSE"})
     void killedRedis_leavesNothingDoubledAndNothingLost(Point point) throws Exception {
         assertRight(round("kill -9 of Redis " + point, CommitPointVariant.AS_IT_IS, round -> round.killRedisAt(point)));
     }
 
+    @Tag("nightly")
     @ParameterizedTest(name = "{0}")
     @EnumSource(names = {"IN_METHOD", "BEFORE_COMMIT_POINT"})
     void nodePausedBeyondItsLease_isOvertakenAndCommitsNothing(Point point) throws Exception {
@@ -132,6 +139,7 @@ class CrashIT {
                 round("kill -STOP of a node " + point, CommitPointVariant.AS_IT_IS, round -> round.stopNodeAt(point)));
     }
 
+    @Tag("nightly")
     @Test
     void nodePausedWithItsCommitPointTaken_isNotOvertaken() throws Exception {
         assertRight(round(
@@ -140,6 +148,7 @@ class CrashIT {
                 Round::stopNodeBeforeCommit));
     }
 
+    @Tag("nightly")
     @Test
     void nodeKilledDuringReconciliation_leavesNothingDoubledAndNothingLost() throws Exception {
         assertRight(round(
@@ -149,6 +158,7 @@ class CrashIT {
                 Round::killNodeDuringReconciliation));
     }
 
+    @Tag("nightly")
     @Test
     void nodeKilledWithoutFurtherTraffic_isReconciled() throws Exception {
         assertRight(round(
@@ -158,6 +168,7 @@ class CrashIT {
                 Round::killNodeAndSendNothing));
     }
 
+    @Tag("nightly")
     @Test
     void commitPointOutsideTheTransaction_doublesBookings() throws Exception {
         assertDoubled(round(
@@ -166,6 +177,7 @@ class CrashIT {
                 round -> round.killNodeAt(List.of(Point.AFTER_COMMIT))));
     }
 
+    @Tag("nightly")
     @Test
     void noOwnerCheck_doublesBookings() throws Exception {
         assertDoubled(round(
@@ -175,6 +187,7 @@ class CrashIT {
     }
 
     /** Runs last, because it uses up the standby. */
+    @Tag("nightly")
     @Test
     @Order(Integer.MAX_VALUE)
     void failoverToALaggingStandby_booksEveryAcknowledgedRedelivery() throws Exception {

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.idempotent.it.PayaraMicro;
-import io.idempotent.it.server.Payara;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Signal;
 
@@ -45,13 +44,12 @@ final class Node implements AutoCloseable {
     /**
      * Where a node's files come from and go to.
      *
-     * @param release the server
      * @param war the application
      * @param readyPath a path that responds with 200 once it is deployed
      * @param directory for the files of all nodes
      * @param arguments further ones for the server
      */
-    record Installed(Payara release, Path war, String readyPath, Path directory, List<String> arguments) {}
+    record Installed(Path war, String readyPath, Path directory, List<String> arguments) {}
 
     static Node start(String name, Installed installed, Map<String, String> environment) {
         Map<String, String> own = new HashMap<>(environment);
@@ -66,13 +64,7 @@ final class Node implements AutoCloseable {
         try {
             Path home = Files.createDirectories(installed.directory.resolve(name + starts));
             return PayaraMicro.start(
-                    installed.release.jdk(),
-                    installed.release.jar(),
-                    installed.war,
-                    home,
-                    installed.readyPath,
-                    environment,
-                    installed.arguments);
+                    PayaraMicro.jar(), installed.war, home, installed.readyPath, environment, installed.arguments);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

@@ -52,25 +52,24 @@ final class Overlay {
         return TestArchives.write(war, target);
     }
 
-    /** Returns the application of the rolling upgrade, on the two jars of one version of the library, with a line of settings. */
-    static WebArchive shop(Libraries version, String setting) {
-        return TestArchives.war(version.and(Libraries.redisson()), setting)
-                .addPackage(ShopApplication.class.getPackage());
+    /** Returns the application of the rolling upgrade, on the two jars of one version of the library. */
+    static WebArchive shop(Libraries version) {
+        return TestArchives.war(version.and(Libraries.redisson())).addPackage(ShopApplication.class.getPackage());
     }
 
     /** Also adds the resources of the generated test of ordinary retries. */
-    static WebArchive shopWithPurchases(Libraries version, String setting) {
-        return shop(version, setting).addPackage(Purchases.class.getPackage());
+    static WebArchive shopWithPurchases(Libraries version) {
+        return shop(version).addPackage(Purchases.class.getPackage());
     }
 
     /** Also adds a persistence unit, and a resource that returns its entities. */
-    static WebArchive shopWithEntities(Libraries version, String setting) {
+    static WebArchive shopWithEntities(Libraries version) {
         String unit = """
                 <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
                   <persistence-unit name="shop"><jta-data-source>%s</jta-data-source></persistence-unit>
                 </persistence>
                 """.formatted(ShopApplication.DATASOURCE);
-        return shop(version, setting)
+        return shop(version)
                 .addPackage(BookingResource.class.getPackage())
                 .addAsResource(new StringAsset(unit), "META-INF/persistence.xml");
     }

@@ -188,12 +188,6 @@ final class Shoppers implements AutoCloseable {
 
     private Void place(Order order, Node node) throws Exception {
         HttpResponse<String> response = send(order, node);
-        // The previous release cannot read an outcome that names its caller. Each order's effects are counted later.
-        if (isGone(response)
-                && node.name().startsWith("old")
-                && Set.of(Kind.RECORD, Kind.ENTITY).contains(order.kind())) {
-            return null;
-        }
         assertThat(response.statusCode())
                 .as("%s at the %s node: %s", order.id(), node.name(), response.body())
                 .isEqualTo(order.kind().status());
@@ -205,7 +199,7 @@ final class Shoppers implements AutoCloseable {
         return null;
     }
 
-    static boolean isGone(HttpResponse<String> response) {
+    private static boolean isGone(HttpResponse<String> response) {
         return response.statusCode() == 409 && response.body().contains("answer-gone");
     }
 

@@ -17,7 +17,6 @@ import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.GlassFishServer;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.OpenLibertyServer;
-import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.ServerProcess;
@@ -65,10 +64,11 @@ class FoundDatasourceIT {
 
     @Test
     void payara() throws Exception {
-        play(new PayaraMicroServer("Payara found", Payara.V7), List.of());
+        play(new PayaraMicroServer("Payara found"), List.of());
     }
 
     @Test
+    @Tag("nightly")
     void glassFish() throws Exception {
         play(new GlassFishServer("GlassFish found"), List.of(ear()));
     }
@@ -79,6 +79,7 @@ class FoundDatasourceIT {
     }
 
     @Test
+    @Tag("nightly")
     void openLiberty() throws Exception {
         play(new OpenLibertyServer("Liberty found"), List.of());
     }

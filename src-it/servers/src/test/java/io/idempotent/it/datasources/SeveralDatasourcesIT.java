@@ -22,7 +22,6 @@ import java.util.function.Function;
 import io.idempotent.it.scenarios.lending.Lending;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
-import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.QuarkusServer;
@@ -113,7 +112,7 @@ class SeveralDatasourcesIT {
 
     @Test
     void payara() throws Exception {
-        playWithWar(node -> new PayaraMicroServer("Payara datasources " + node, Payara.V7), "jdbc/");
+        playWithWar(node -> new PayaraMicroServer("Payara datasources " + node), "jdbc/");
     }
 
     @Test

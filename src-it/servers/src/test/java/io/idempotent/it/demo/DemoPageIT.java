@@ -25,7 +25,7 @@ import static io.idempotent.it.browser.Browser.Key.ENTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The page of the demonstration, as a visitor uses it. */
-@Tag("slow")
+@Tag("nightly")
 class DemoPageIT extends WithBrowser {
     private static final Plan PLAN = new Plan("page", ARE_PICTURES_WANTED ? 200 : 20, 5);
 

@@ -15,18 +15,17 @@ import io.idempotent.it.scenarios.added.Extensions;
 import io.idempotent.it.scenarios.added.ProducedExtensions;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
+import io.idempotent.it.server.KeptServer;
 import io.idempotent.it.server.OpenLibertyServer;
-import io.idempotent.it.server.Payara;
-import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.QuarkusServer;
-import io.idempotent.it.server.ServerProcess;
-import io.idempotent.it.server.WildFlyServer;
+import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,16 +39,21 @@ class ApplicationBeansIT {
     private static final String READY = "api/extended/live";
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    static Stream<ServerProcess> serversWithWeld() {
-        return Stream.of(
-                new PayaraMicroServer("Payara beans", Payara.V7),
-                new WildFlyServer("WildFly beans", "wildfly"),
-                new OpenLibertyServer("Open Liberty beans"));
+    static Stream<ServerUnderTest> serversWithWeld() {
+        return Stream.of(KeptServer.payara(), KeptServer.wildFly());
+    }
+
+    @Test
+    @Tag("nightly")
+    void openLiberty() {
+        try (ServerUnderTest server = new OpenLibertyServer("Open Liberty beans")) {
+            weld(server);
+        }
     }
 
     @ParameterizedTest
     @MethodSource("serversWithWeld")
-    void weld(ServerProcess server) {
+    void weld(ServerUnderTest server) {
         List<Deployment> wars =
                 List.of(war("dependent", DependentExtensions.class), war("produced", ProducedExtensions.class));
         Deployment pool = injectedWar("pool", "idempotent.datasource=dependent", InjectedReconciler.class);
@@ -105,7 +109,7 @@ class ApplicationBeansIT {
     @ValueSource(strings = {"existing-with-library", "existing-with-redisson"})
     void quarkus(String module) {
         try (RedisProcess redis = RedisProcess.started();
-                ServerProcess server = new QuarkusServer("Quarkus beans " + module, module)) {
+                ServerUnderTest server = new QuarkusServer("Quarkus beans " + module, module)) {
             Deployment program = new Deployment("", Path.of(""), READY);
             server.start(
                     Map.of("TEST_REDIS", redis.address(), "IDEMPOTENT_RECONCILE_INTERVAL", "1s"), List.of(program));

@@ -17,11 +17,11 @@ import io.idempotent.it.scenarios.existing.Members;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.GlassFishServer;
 import io.idempotent.it.server.Http;
+import io.idempotent.it.server.KeptServer;
 import io.idempotent.it.server.OpenLibertyServer;
-import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.QuarkusServer;
-import io.idempotent.it.server.ServerProcess;
+import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.RedisProcess;
 import io.idempotent.testing.archive.Libraries;
@@ -72,7 +72,7 @@ class ExistingApplicationIT {
     @Test
     void payara() {
         LiveInstances instances = new LiveInstances();
-        try (ServerProcess server = new PayaraMicroServer("Payara existing", Payara.V7)) {
+        try (ServerUnderTest server = new PayaraMicroServer("Payara existing")) {
             assertAll(() -> startAndCompare(server, instances.war), () -> instances.assertOn(server));
         }
     }
@@ -80,7 +80,7 @@ class ExistingApplicationIT {
     @Test
     void payara_namesTheUndeclaredFiltersOfEachApplicationAtStartup() {
         WebArchive war = war("filters", Libraries.own()).addClasses(Cards.class, UndeclaredFilters.class);
-        try (ServerProcess server = new PayaraMicroServer("Payara two applications", Payara.V7)) {
+        try (ServerUnderTest server = KeptServer.payara()) {
             server.start(Map.of(), List.of(Deployment.of("filters", war, "api/cards")));
 
             assertThat(server.log())
@@ -127,7 +127,7 @@ class ExistingApplicationIT {
                 Deployment.of("alone", ShrinkWrap.create(WebArchive.class).addClass(JacksonUsers.class), ready);
         Deployment right = withRedisson("right", webXml.replace(">false<", ">true<"), JacksonUsers.class, ready);
         Deployment wrong = withRedisson("wrong", webXml, JacksonUsers.class, ready);
-        try (WildFlyServer server = new WildFlyServer("WildFly with Jackson", "wildfly")) {
+        try (ServerUnderTest server = KeptServer.wildFly()) {
             server.start(Map.of(), List.of(alone, right, wrong));
 
             for (Deployment war : List.of(alone, right)) {
@@ -144,15 +144,17 @@ class ExistingApplicationIT {
     }
 
     @Test
+    @Tag("nightly")
     void openLiberty() {
-        try (ServerProcess server = new OpenLibertyServer("Open Liberty existing")) {
+        try (ServerUnderTest server = new OpenLibertyServer("Open Liberty existing")) {
             startAndCompare(server);
         }
     }
 
     @Test
+    @Tag("nightly")
     void glassFish() {
-        try (ServerProcess server = new GlassFishServer("GlassFish existing")) {
+        try (ServerUnderTest server = new GlassFishServer("GlassFish existing")) {
             server.start(Map.of(), providers.wars);
             providers.assertOn(server);
         }
@@ -160,11 +162,11 @@ class ExistingApplicationIT {
 
     @Test
     void quarkus() {
-        try (ServerProcess alone = new QuarkusServer("Quarkus existing", "existing");
-                ServerProcess withLibrary = new QuarkusServer("Quarkus library", "existing-with-library");
-                ServerProcess withRedisson = new QuarkusServer("Quarkus Redisson", "existing-with-redisson")) {
+        try (ServerUnderTest alone = new QuarkusServer("Quarkus existing", "existing");
+                ServerUnderTest withLibrary = new QuarkusServer("Quarkus library", "existing-with-library");
+                ServerUnderTest withRedisson = new QuarkusServer("Quarkus Redisson", "existing-with-redisson")) {
             Deployment program = new Deployment("", Path.of(""), READY);
-            List<ServerProcess> servers = List.of(alone, withLibrary, withRedisson);
+            List<ServerUnderTest> servers = List.of(alone, withLibrary, withRedisson);
             servers.forEach(server -> server.start(Map.of("TEST_REDIS", redis.address()), List.of(program)));
             assertSameResponses(servers.stream()
                     .map(server -> new Http(server.address(program)))
@@ -172,7 +174,7 @@ class ExistingApplicationIT {
         }
     }
 
-    private void startAndCompare(ServerProcess server, Deployment... further) {
+    private void startAndCompare(ServerUnderTest server, Deployment... further) {
         List<Deployment> steps = List.of(
                 Deployment.of("alone", ShrinkWrap.create(WebArchive.class).addClass(Members.class), READY),
                 Deployment.of("library", war("library", Libraries.own()).addClasses(Members.class, Fees.class), READY),

@@ -15,10 +15,11 @@ import java.util.stream.Stream;
 
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
-import io.idempotent.it.server.ServerProcess;
+import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.Jdk;
 import io.idempotent.testing.archive.Libraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,7 +40,7 @@ final class LiveInstances {
                     .addClasses(EveryCall.class, OneApplication.class),
             "api/every");
 
-    void assertOn(ServerProcess server) throws IOException {
+    void assertOn(ServerUnderTest server) throws IOException {
         Http http = new Http(server.address(war));
         callEachKind(http);
         Map<String, Integer> before = count(server);
@@ -75,13 +76,13 @@ final class LiveInstances {
         Eventually.holds(Duration.ofMinutes(2), () -> Integer.parseInt(http.get("every")) >= reconciled + CALLS);
     }
 
-    private static Map<String, Integer> count(ServerProcess server) throws IOException {
+    private static Map<String, Integer> count(ServerUnderTest server) throws IOException {
         ProcessHandle jvm = server.processes().stream()
                 .filter(process -> process.info().command().orElse("").endsWith("java"))
                 .findFirst()
                 .orElseThrow();
-        Process jcmd = new ProcessBuilder(server.jdk().program("jcmd"), String.valueOf(jvm.pid()), "GC.class_histogram")
-                .start();
+        Process jcmd =
+                new ProcessBuilder(Jdk.own().program("jcmd"), String.valueOf(jvm.pid()), "GC.class_histogram").start();
         return HISTOGRAM_ROW
                 .matcher(new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                 .results()

@@ -8,7 +8,7 @@ import java.util.UUID;
 
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
-import io.idempotent.it.server.ServerProcess;
+import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.testing.archive.Libraries;
 import org.assertj.core.api.SoftAssertions;
 import org.jboss.shrinkwrap.api.asset.EmptyAsset;
@@ -34,7 +34,7 @@ final class OwnProviders {
                 "api/cards");
     }
 
-    void assertOn(ServerProcess server) {
+    void assertOn(ServerUnderTest server) {
         SoftAssertions softly = new SoftAssertions();
         for (Deployment war : wars) {
             Http http = new Http(server.address(war));

@@ -29,7 +29,10 @@ final class FacesPages {
     private static final String PRIME_SUBMIT =
             "<p:commandButton $1 process='@form' update='%s' disableOnAjax='false'/>";
 
-    private static final String AJAX_REDRAW = "<h:commandButton id='redraw'><f:ajax render='@form'/></h:commandButton>";
+    /** Mojarra 4.1 posts only the fields that a request executes. */
+    private static final String AJAX_REDRAW =
+            "<h:commandButton id='redraw'><f:ajax execute='@this formId' render='@form'/></h:commandButton>";
+
     private static final String PRIME_REDRAW = "<p:commandButton id='redraw' process='@this' update='@form'/>";
     private static final String OTHER_FORM =
             "<h:form><h:commandButton id='other'><f:ajax render=':page'/></h:commandButton></h:form>";

@@ -43,6 +43,7 @@ class FormsIT {
     }
 
     @Nested
+    @Tag("nightly")
     class OnMyFaces extends FormContract {
         OnMyFaces() throws IOException {
             super(RunningShop.startWithMyFaces(), browser, form -> form.isFaces() && form.key != Form.Key.CONTENT);
@@ -62,6 +63,7 @@ class FormsIT {
     }
 
     @Nested
+    @Tag("nightly")
     class InFirefox extends BrowserClientContract {
         InFirefox() {
             super(shop, WebDriverPage::inFirefox);
@@ -69,6 +71,7 @@ class FormsIT {
     }
 
     @Nested
+    @Tag("nightly")
     class InWebKit extends BrowserClientContract {
         InWebKit() {
             super(shop, WebDriverPage::inWebKit);

@@ -10,10 +10,9 @@ import java.util.concurrent.CompletableFuture;
 
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
-import io.idempotent.it.server.Payara;
-import io.idempotent.it.server.PayaraMicroServer;
+import io.idempotent.it.server.KeptServer;
 import io.idempotent.it.server.Pool;
-import io.idempotent.it.server.ServerProcess;
+import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.testing.TestDatabase;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
@@ -32,13 +31,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class MvcIT {
     @AutoClose
-    private static ServerProcess server;
+    private static ServerUnderTest server;
 
     private static Http http;
 
     @BeforeAll
     static void start() {
-        server = new PayaraMicroServer("Payara Micro 6 MVC", Payara.V6);
+        server = KeptServer.payara();
         String datasource = server.provide(Pool.of(TestDatabase.POSTGRESQL, false, true));
         WebArchive war = TestArchives.war(
                         Libraries.own(), "idempotent.datasource=" + datasource, "idempotent.http.allow-anonymous=true")

@@ -3,6 +3,7 @@
 package io.idempotent.it.forms;
 
 import java.net.URI;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -12,6 +13,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.mvc.Controller;
 import jakarta.mvc.View;
+import jakarta.mvc.security.Csrf;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.FormParam;
@@ -31,6 +33,12 @@ import io.idempotent.WhenSucceeded;
 /** The application of {@link MvcIT}. The path of each idempotent method ends with its name. */
 @ApplicationPath("api")
 public class MvcShop extends Application {
+    /** The test posts no CSRF token, which Jakarta MVC 3 demands by default. */
+    @Override
+    public Map<String, Object> getProperties() {
+        return Map.of(Csrf.CSRF_PROTECTION, Csrf.CsrfOptions.OFF);
+    }
+
     @ApplicationScoped
     public static class Orders {
         private final AtomicInteger placed = new AtomicInteger();

@@ -20,13 +20,12 @@ import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.GlassFishServer;
 import io.idempotent.it.server.HelidonServer;
 import io.idempotent.it.server.Http;
+import io.idempotent.it.server.KeptServer;
 import io.idempotent.it.server.OpenLibertyServer;
-import io.idempotent.it.server.Payara;
-import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.QuarkusServer;
-import io.idempotent.it.server.ServerProcess;
-import io.idempotent.it.server.WildFlyServer;
+import io.idempotent.it.server.ServerUnderTest;
+import io.idempotent.testing.Covering;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.Tag;
@@ -46,20 +45,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DuplicateMomentsIT {
     private static final int POOL_SIZE = 8;
 
+    /** On the main servers, {@code -Pwide} takes every third case of the first pool, and other runs take all. */
+    private static final int STEP = Covering.isWide() ? 3 : 1;
+
     /** After a crash, a duplicate waits for one lease if the record awaits its response. */
     private static final Map<String, String> ENVIRONMENT = Map.of(
-            "IDEMPOTENT_LEASE", "5s",
-            "IDEMPOTENT_HTTP_ALLOW_ANONYMOUS", "true",
-            "IDEMPOTENT_HTTP_TOKEN_PER_MINUTE", "100000");
+            "idempotent.lease", "5s",
+            "idempotent.http.allow-anonymous", "true",
+            "idempotent.http.token.per-minute", "100000");
 
     /** One deployment of the application, with its database and its cases. */
     private record Installation(Deployment deployment, String url, List<Case> cases) {}
 
     @Test
-    @Tag("slow")
     @Tag("smoke")
     void sampleOnPayara() throws SQLException {
-        try (ServerProcess server = new PayaraMicroServer("Payara Micro moments sample", Payara.V7)) {
+        try (ServerUnderTest server = KeptServer.payara()) {
             Installation only = install(server, Pool.of(POSTGRESQL, false, false), 17, war -> war);
             assertNoBreach(server, Map.of(), List.of(only));
         }
@@ -67,15 +68,15 @@ class DuplicateMomentsIT {
 
     @Test
     @Tag("slow")
-    void payara6() throws SQLException {
-        runOnEachPool(new PayaraMicroServer("Payara Micro 6 moments", Payara.V6), 1);
+    void payara() throws SQLException {
+        runOnEachPool(KeptServer.payara(), STEP);
     }
 
     /** The library cannot take JPA's connection here. Its write during the commit must still need no idle one. */
     @Test
     @Tag("slow")
     void fullPoolBehindABean_onPayara() throws SQLException {
-        try (ServerProcess server = new PayaraMicroServer("Payara Micro 6 moments bean", Payara.V6)) {
+        try (ServerUnderTest server = KeptServer.payara()) {
             Installation all = install(
                     server,
                     Pool.of(POSTGRESQL, false, false),
@@ -88,23 +89,17 @@ class DuplicateMomentsIT {
     @Test
     @Tag("slow")
     void wildFly() throws SQLException {
-        runOnEachPool(new WildFlyServer("WildFly moments", "wildfly"), 1);
+        runOnEachPool(KeptServer.wildFly(), STEP);
     }
 
     @Test
-    @Tag("slow")
-    void payara7() throws SQLException {
-        runOnEachPool(new PayaraMicroServer("Payara Micro 7 moments", Payara.V7), 3);
-    }
-
-    @Test
-    @Tag("slow")
+    @Tag("nightly")
     void glassFish() throws SQLException {
         runOnEachPool(new GlassFishServer("GlassFish moments"), 3);
     }
 
     @Test
-    @Tag("slow")
+    @Tag("nightly")
     void openLiberty() throws SQLException {
         runOnEachPool(new OpenLibertyServer("Open Liberty moments"), 3);
     }
@@ -118,12 +113,13 @@ class DuplicateMomentsIT {
 
     /** This program has the other scenarios, too, and so Redis, a logged-in user, a {@code PrincipalResolver} and a declared filter. */
     @Test
-    @Tag("slow")
+    @Tag("nightly")
     void helidon() throws Exception {
         HelidonTasks.run("moments", DuplicateMomentsIT::runProgram);
     }
 
-    private static void runProgram(ServerProcess server, String url, Map<String, String> settings) throws SQLException {
+    private static void runProgram(ServerUnderTest server, String url, Map<String, String> settings)
+            throws SQLException {
         try (server) {
             List<Case> cases = listCases(server, 1, Component.BEAN, Component.SERVICE);
             Deployment program = new Deployment("", Path.of(""), "api/stops");
@@ -132,7 +128,7 @@ class DuplicateMomentsIT {
     }
 
     /** The third installation has a {@code PrincipalResolver} whose EJB throws for every guest. */
-    private static void runOnEachPool(ServerProcess server, int step) throws SQLException {
+    private static void runOnEachPool(ServerUnderTest server, int step) throws SQLException {
         try (server) {
             List<Installation> installations = List.of(
                     install(server, Pool.of(POSTGRESQL, false, false), step, war -> war),
@@ -144,7 +140,7 @@ class DuplicateMomentsIT {
     }
 
     private static Installation install(
-            ServerProcess server, Pool pool, int step, UnaryOperator<GuaranteeWar> variant) {
+            ServerUnderTest server, Pool pool, int step, UnaryOperator<GuaranteeWar> variant) {
         GuaranteeWar war =
                 variant.apply(new GuaranteeWar(server, pool).withTasks().withPoolSize(POOL_SIZE));
         List<Case> cases = listCases(server, Soak.length(step, 1), Component.values());
@@ -152,7 +148,7 @@ class DuplicateMomentsIT {
     }
 
     /** Open Liberty and Helidon run here without JAXB. */
-    private static List<Case> listCases(ServerProcess server, int step, Component... components) {
+    private static List<Case> listCases(ServerUnderTest server, int step, Component... components) {
         boolean lacksJaxb = server instanceof OpenLibertyServer || server instanceof HelidonServer;
         return DuplicateMoments.cases(step, components).stream()
                 .filter(one -> !lacksJaxb || one.result() != Result.LAZY_LIST_AS_XML)
@@ -160,7 +156,8 @@ class DuplicateMomentsIT {
     }
 
     private static void assertNoBreach(
-            ServerProcess server, Map<String, String> settings, List<Installation> installations) throws SQLException {
+            ServerUnderTest server, Map<String, String> settings, List<Installation> installations)
+            throws SQLException {
         Map<String, String> environment = new HashMap<>(ENVIRONMENT);
         environment.putAll(settings);
         server.start(
@@ -177,7 +174,7 @@ class DuplicateMomentsIT {
         assertThat(breaches).isEmpty();
     }
 
-    private static List<String> findBreaches(ServerProcess server, Installation installation) throws SQLException {
+    private static List<String> findBreaches(ServerUnderTest server, Installation installation) throws SQLException {
         try (TaskTables tables = new TaskTables(installation.url())) {
             DuplicateMoments moments = new DuplicateMoments(
                     new Http(server.address(installation.deployment())),

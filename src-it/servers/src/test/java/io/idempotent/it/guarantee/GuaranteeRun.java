@@ -18,7 +18,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-import io.idempotent.it.Covering;
 import io.idempotent.it.archive.Applications;
 import io.idempotent.it.guarantee.Histories.Mappers;
 import io.idempotent.it.scenarios.callers.Rollback;
@@ -27,6 +26,7 @@ import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.ServerProcess;
+import io.idempotent.testing.Covering;
 import io.idempotent.testing.RedisProcess;
 
 import static org.assertj.core.api.Assertions.assertThat;

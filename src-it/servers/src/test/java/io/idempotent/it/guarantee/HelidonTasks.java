@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Adds JPA and the applications of {@link DuplicateMoments} and {@link TransactionEndsIT} to the Helidon program, as the manual says. */
 final class HelidonTasks {
-    private static final String JPA_LIBRARIES = "helidon/target/jpa-libraries";
+    private static final String JPA_LIBRARIES = "helidon/scenarios/target/jpa-libraries";
 
     private HelidonTasks() {}
 
@@ -84,7 +84,7 @@ final class HelidonTasks {
         Path classes = BuildOutputs.newDirectory("compiled");
         Path source = Release.project().resolve("docs/snippets/HelidonJpaPool.java");
         String classPath = BuildOutputs.program(JPA_LIBRARIES) + "/*" + File.pathSeparator
-                + BuildOutputs.program("helidon/target/libraries") + "/*";
+                + BuildOutputs.program("helidon/scenarios/target/libraries") + "/*";
         String compiler = Jdk.own().program("javac");
         Process javac = new ProcessBuilder(
                         compiler, "-proc:none", "-cp", classPath, "-d", classes.toString(), source.toString())

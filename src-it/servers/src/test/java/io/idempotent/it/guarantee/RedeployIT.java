@@ -22,7 +22,6 @@ import io.idempotent.it.server.GlassFishServer;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.LeakReport;
 import io.idempotent.it.server.OpenLibertyServer;
-import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraAutodeployServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.WildFlyServer;
@@ -40,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Redeploys applications that have used each thread of the library, on each server. A server's own threads and caches
  * can hold a few class loaders, so the library may leave as many as the same application does without it.
  */
-@Tag("slow")
+@Tag("nightly")
 class RedeployIT {
     private static final int FURTHER_ROUNDS = Soak.length(2, 10);
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -65,13 +64,8 @@ class RedeployIT {
     }
 
     @Test
-    void payara6() throws SQLException {
-        runOn(new PayaraAutodeployServer("Payara 6 redeploy", Payara.V6));
-    }
-
-    @Test
-    void payara7() throws SQLException {
-        runOn(new PayaraAutodeployServer("Payara 7 redeploy", Payara.V7));
+    void payara() throws SQLException {
+        runOn(new PayaraAutodeployServer("Payara redeploy"));
     }
 
     @Test

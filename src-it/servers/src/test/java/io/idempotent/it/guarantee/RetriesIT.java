@@ -12,12 +12,10 @@ import io.idempotent.it.guarantee.kit.Entry;
 import io.idempotent.it.guarantee.kit.Program;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
+import io.idempotent.it.server.KeptServer;
 import io.idempotent.it.server.OpenLibertyServer;
-import io.idempotent.it.server.Payara;
-import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.Pool;
-import io.idempotent.it.server.ServerProcess;
-import io.idempotent.it.server.WildFlyServer;
+import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,23 +27,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RetriesIT {
     @Test
     void payara() {
-        assertOnEachDatabase(new PayaraMicroServer("Payara Micro 6 kit", Payara.V6));
+        assertOnEachDatabase(KeptServer.payara());
     }
 
     @Test
+    @Tag("nightly")
     void wildFly() {
-        assertOnEachDatabase(new WildFlyServer("WildFly kit", "wildfly"));
+        assertOnEachDatabase(KeptServer.wildFly());
     }
 
     /** On this server, JPA updates its shared cache in a late callback, which tasks must wait for. */
     @Test
+    @Tag("nightly")
     void openLiberty() {
-        ServerProcess server = new OpenLibertyServer("Open Liberty kit");
+        ServerUnderTest server = new OpenLibertyServer("Open Liberty kit");
         assertVerdicts(
                 server, write("postgresql", new GuaranteeWar(server, Pool.of(TestDatabase.POSTGRESQL, false, false))));
     }
 
-    private static void assertOnEachDatabase(ServerProcess server) {
+    private static void assertOnEachDatabase(ServerUnderTest server) {
         assertVerdicts(
                 server,
                 write("h2", new GuaranteeWar()),
@@ -57,7 +57,7 @@ class RetriesIT {
         return war.withKit().write(name, "api/trials");
     }
 
-    private static void assertVerdicts(ServerProcess server, Deployment... wars) {
+    private static void assertVerdicts(ServerUnderTest server, Deployment... wars) {
         try (server) {
             server.start(Map.of(), List.of(wars));
             List<CompletableFuture<List<String>>> runs = new ArrayList<>();

@@ -15,12 +15,12 @@ import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.GlassFishServer;
 import io.idempotent.it.server.HelidonServer;
 import io.idempotent.it.server.OpenLibertyServer;
-import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
+import io.idempotent.testing.Covering;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Jars;
 import io.idempotent.testing.RedisProcess;
@@ -41,16 +41,16 @@ import static io.idempotent.testing.TestDatabase.MARIADB;
 import static io.idempotent.testing.TestDatabase.POSTGRESQL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The generated test of the guarantee inside real servers: every value on Payara 6 and WildFly, and a random sample on the others. */
-@Tag("slow")
+/** The generated test of the guarantee inside real servers: every value on Payara and WildFly, and a random sample on the others. */
 @Order(3)
 @Execution(ExecutionMode.CONCURRENT)
 class ServerGuaranteeIT {
     private static final int SAMPLE = 60;
 
     @Test
-    void payara6() throws Exception {
-        ServerProcess server = new PayaraMicroServer("Payara Micro 6 guarantee", Payara.V6);
+    @Tag("slow")
+    void payara() throws Exception {
+        ServerProcess server = new PayaraMicroServer("Payara Micro guarantee");
         GuaranteeRun run = onPayara(server);
 
         everyRoute(run);
@@ -63,13 +63,15 @@ class ServerGuaranteeIT {
     }
 
     @Test
-    void payara6WithoutServiceLoading_failsTheDeployment() throws Exception {
-        assertMapperIsMissed(new PayaraMicroServer("Payara Micro 6 no services", Payara.V6), ".*/WithoutServices.*");
+    @Tag("nightly")
+    void payaraWithoutServiceLoading_failsTheDeployment() throws Exception {
+        assertMapperIsMissed(new PayaraMicroServer("Payara Micro no services"), ".*/WithoutServices.*");
     }
 
     @Test
-    void payara7WithoutServiceLoadingInOneOfTwoApplications_failsTheDeployment() throws Exception {
-        assertMapperIsMissed(new PayaraMicroServer("Payara Micro 7 no services", Payara.V7), ".*/With(out)?Services.*");
+    @Tag("slow")
+    void payaraWithoutServiceLoadingInOneOfTwoApplications_failsTheDeployment() throws Exception {
+        assertMapperIsMissed(new PayaraMicroServer("Payara Micro some services"), ".*/With(out)?Services.*");
     }
 
     /** The library cannot replace Jersey's mapper for failed commits. Payara Micro then drops all WARs, so this one is alone. */
@@ -87,23 +89,21 @@ class ServerGuaranteeIT {
     }
 
     @Test
+    @Tag("slow")
     void wildFly() throws Exception {
         everyRoute(new GuaranteeRun(
                 new WildFlyServer("WildFly guarantee", "wildfly"), OBSERVER_JOINS_ENDED_TRANSACTION, LOSES_COMMITS));
     }
 
-    @Test
-    void payara7() throws Exception {
-        sample(onPayara(new PayaraMicroServer("Payara Micro 7 guarantee", Payara.V7)));
-    }
-
     /** A pool without XA must validate its connections to survive a broken one, which only the server's pools can. */
     @Test
+    @Tag("nightly")
     void glassFish() throws Exception {
         sample(onPayara(new GlassFishServer("GlassFish guarantee")), Pool.of(POSTGRESQL, false, true));
     }
 
     @Test
+    @Tag("nightly")
     void openLiberty() throws Exception {
         sample(new GuaranteeRun(new OpenLibertyServer("Open Liberty guarantee")));
     }
@@ -120,6 +120,7 @@ class ServerGuaranteeIT {
     }
 
     @Test
+    @Tag("nightly")
     void helidon() throws Exception {
         HelidonServer server = new HelidonServer("Helidon MP guarantee", Jars.jarOf(Route.class));
         sampleOfProgram(new GuaranteeRun(server, NO_EJBS, NO_JPA, OBSERVER_JOINS_ENDED_TRANSACTION), Map.of());
@@ -133,17 +134,23 @@ class ServerGuaranteeIT {
         for (Pool pool : pools()) {
             run.addRoutes(pool, false, GuaranteeRun.ALL, Mappers.NONE);
         }
+        if (!Covering.isWide()) {
+            addFurtherPools(run);
+        }
+        try (RedisProcess redis = RedisProcess.started()) {
+            run.addCombinations(Pool.of(POSTGRESQL, true, true).named("combinations"), true, redis);
+            run.addCombinations(Pool.of(MARIADB, false, true).named("combinations"), false, redis);
+            run.assertNoBreach(Map.of());
+        }
+    }
+
+    private static void addFurtherPools(GuaranteeRun run) throws Exception {
         run.addRoutes(Pool.of(POSTGRESQL, false, true).named("auto-commit"), true, SAMPLE, Mappers.GENERAL);
         run.addRoutes(
                 Pool.of(MARIADB, true, false).named("auto-commit"), true, SAMPLE, Mappers.GENERAL_AND_TRANSACTIONAL);
         // With these two, a commit breaks on each database with and without XA.
         run.addRoutes(Pool.of(POSTGRESQL, true, true).named("commits"), false, 0, Mappers.NONE);
         run.addRoutes(Pool.of(MARIADB, false, true).named("commits"), false, 0, Mappers.NONE);
-        try (RedisProcess redis = RedisProcess.started()) {
-            run.addCombinations(Pool.of(POSTGRESQL, true, true).named("combinations"), true, redis);
-            run.addCombinations(Pool.of(MARIADB, false, true).named("combinations"), false, redis);
-            run.assertNoBreach(Map.of());
-        }
     }
 
     /** The two usual pools differ in database, XA and who defines them. A soak run has all eight. */

@@ -12,10 +12,8 @@ import java.util.concurrent.TimeUnit;
 import io.idempotent.it.server.BuildOutputs;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
-import io.idempotent.it.server.Payara;
-import io.idempotent.it.server.PayaraMicroServer;
-import io.idempotent.it.server.ServerProcess;
-import io.idempotent.it.server.WildFlyServer;
+import io.idempotent.it.server.KeptServer;
+import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.testing.Jars;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
@@ -28,21 +26,21 @@ import org.junit.jupiter.api.function.Executable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Demands that {@code @IdempotentTest} and a server give each program of the module {@code session-beans} the same verdict. */
-@Tag("slow")
+@Tag("nightly")
 class SessionBeanVerdictsIT {
     private static final String MODULE = "session-beans/target/";
 
     @Test
     void payara() throws Exception {
-        assertEqualVerdicts(new PayaraMicroServer("Payara Micro 6 verdicts", Payara.V6), "eclipselink");
+        assertEqualVerdicts(KeptServer.payara(), "eclipselink");
     }
 
     @Test
     void wildFly() throws Exception {
-        assertEqualVerdicts(new WildFlyServer("WildFly verdicts", "wildfly"), "hibernate");
+        assertEqualVerdicts(KeptServer.wildFly(), "hibernate");
     }
 
-    private static void assertEqualVerdicts(ServerProcess server, String provider) throws Exception {
+    private static void assertEqualVerdicts(ServerUnderTest server, String provider) throws Exception {
         Path folder = BuildOutputs.newDirectory("verdicts");
         Path ofKit = folder.resolve(provider + ".txt");
         Path log = folder.resolve("kit.log");
@@ -75,7 +73,7 @@ class SessionBeanVerdictsIT {
                 .redirectErrorStream(true);
     }
 
-    private static List<String> judgeInside(ServerProcess server) {
+    private static List<String> judgeInside(ServerUnderTest server) {
         try (server) {
             Deployment war = writeWar();
             server.start(Map.of(), List.of(war));

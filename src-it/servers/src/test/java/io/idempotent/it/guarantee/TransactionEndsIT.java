@@ -21,7 +21,6 @@ import io.idempotent.it.server.DroppingServer;
 import io.idempotent.it.server.GlassFishServer;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.OpenLibertyServer;
-import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraAutodeployServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.QuarkusServer;
@@ -61,32 +60,22 @@ class TransactionEndsIT {
     }
 
     @Test
-    void payara6() throws Exception {
-        runOn(new PayaraAutodeployServer("Payara 6 ends", Payara.V6), war -> war);
+    void payara() throws Exception {
+        runOn(new PayaraAutodeployServer("Payara ends"), war -> war);
     }
 
     @Test
-    void payara6WithHibernate() throws Exception {
-        runOn(new PayaraAutodeployServer("Payara 6 Hibernate ends", Payara.V6), GuaranteeWar::withHibernate);
+    void payaraWithHibernate() throws Exception {
+        runOn(new PayaraAutodeployServer("Payara Hibernate ends"), GuaranteeWar::withHibernate);
     }
 
     @Test
-    void payara6WithHibernateAndXa() throws Exception {
+    void payaraWithHibernateAndXa() throws Exception {
         runOn(
-                new PayaraAutodeployServer("Payara 6 XA ends", Payara.V6),
+                new PayaraAutodeployServer("Payara XA ends"),
                 GuaranteeWar::withHibernate,
                 List.of(),
                 Pool.of(POSTGRESQL, true, true));
-    }
-
-    @Test
-    void payara7() throws Exception {
-        runOn(new PayaraAutodeployServer("Payara 7 ends", Payara.V7), war -> war);
-    }
-
-    @Test
-    void payara7WithHibernate() throws Exception {
-        runOn(new PayaraAutodeployServer("Payara 7 Hibernate ends", Payara.V7), GuaranteeWar::withHibernate);
     }
 
     @Test
@@ -95,11 +84,13 @@ class TransactionEndsIT {
     }
 
     @Test
+    @Tag("nightly")
     void glassFish() throws Exception {
         runOn(new GlassFishServer("GlassFish ends"), war -> war);
     }
 
     @Test
+    @Tag("nightly")
     void openLiberty() throws Exception {
         runOn(new OpenLibertyServer("Open Liberty ends"), war -> war);
     }
@@ -113,6 +104,7 @@ class TransactionEndsIT {
     }
 
     @Test
+    @Tag("nightly")
     void helidon() throws Exception {
         HelidonTasks.run("ends", this::runProgram);
     }

@@ -23,7 +23,6 @@ import io.idempotent.it.server.BuildOutputs;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.DroppingServer;
 import io.idempotent.it.server.Http;
-import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraAutodeployServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.WildFlyServer;
@@ -164,7 +163,7 @@ class UnharmedCallsIT {
     @Nested
     class OnPayara extends OnServer {
         OnPayara() {
-            super(new PayaraAutodeployServer("Payara 6 unharmed", Payara.V6), GuaranteeWar::withHibernate);
+            super(new PayaraAutodeployServer("Payara unharmed"), GuaranteeWar::withHibernate);
         }
     }
 

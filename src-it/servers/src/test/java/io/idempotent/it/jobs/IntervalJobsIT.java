@@ -33,7 +33,6 @@ import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.DroppingServer;
 import io.idempotent.it.server.H2Server;
 import io.idempotent.it.server.Http;
-import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraAutodeployServer;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerProcess;
@@ -113,7 +112,7 @@ class IntervalJobsIT {
     @Test
     void payara() {
         play(
-                node -> new PayaraAutodeployServer("Payara interval " + node, Payara.V7),
+                node -> new PayaraAutodeployServer("Payara interval " + node),
                 war().with(HeldObserver.class).write(),
                 "collect",
                 Map.of());

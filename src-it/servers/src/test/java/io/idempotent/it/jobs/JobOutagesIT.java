@@ -25,7 +25,6 @@ import io.idempotent.it.scenarios.ticks.TickLog;
 import io.idempotent.it.server.BuildOutputs;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.OpenLibertyServer;
-import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.QuarkusServer;
@@ -112,7 +111,7 @@ class JobOutagesIT {
 
     @Test
     void payara() throws Exception {
-        playWithEjbs(new PayaraMicroServer("Payara job outages", Payara.V7), Map.of());
+        playWithEjbs(new PayaraMicroServer("Payara job outages"), Map.of());
 
         assertThat(log()).contains("IDEMPOTENT-771 operation 'calendar'", "IDEMPOTENT-771 operation 'joining'");
         assertThat(runs("failing"))
@@ -128,7 +127,7 @@ class JobOutagesIT {
         assertThat(BuildOutputs.program("../../docs/tasks/scheduled-jobs.md"))
                 .content()
                 .contains(RESCHEDULE);
-        deploy(new PayaraMicroServer("Payara failing job", Payara.V7, RESCHEDULE), Map.of(), "one");
+        deploy(new PayaraMicroServer("Payara failing job", RESCHEDULE), Map.of(), "one");
 
         await("the job runs after its failures", () -> !runs("failing").isEmpty());
     }
@@ -143,6 +142,7 @@ class JobOutagesIT {
     }
 
     @Test
+    @Tag("nightly")
     void openLiberty() throws Exception {
         Pool timers = Pool.of(TestDatabase.POSTGRESQL, true, true);
         playWithEjbs(

@@ -7,8 +7,7 @@ import java.util.Map;
 
 import io.idempotent.it.archive.Applications;
 import io.idempotent.it.server.Deployment;
-import io.idempotent.it.server.Payara;
-import io.idempotent.it.server.PayaraMicroServer;
+import io.idempotent.it.server.KeptServer;
 import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.Tag;
@@ -23,14 +22,14 @@ class PayaraTimersIT {
         Deployment one = Applications.scenarios("payara-one", "scenarios-jobs.jar");
         Deployment two = Applications.scenarios("payara-two", "scenarios-jobs.jar");
         try (RedisProcess redis = RedisProcess.started();
-                ServerUnderTest server = new PayaraMicroServer("Payara Micro 6 with timers", Payara.V6)) {
+                ServerUnderTest server = KeptServer.payara()) {
             server.start(
                     Map.of(
-                            "IDEMPOTENT_REDIS_ADDRESS",
+                            "idempotent.redis.address",
                             redis.address(),
-                            "IDEMPOTENT_REDIS_TIMEOUT",
+                            "idempotent.redis.timeout",
                             "PT5S",
-                            "IDEMPOTENT_REDIS_MAX_DURABLE_TIMEOUT",
+                            "idempotent.redis.max-durable-timeout",
                             "PT5S"),
                     List.of(one, two));
             new TwoNodes(server, one, two).playTimers();

@@ -17,13 +17,11 @@ import io.idempotent.it.locks.levels.LevelResource;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.GlassFishServer;
 import io.idempotent.it.server.Http;
+import io.idempotent.it.server.KeptServer;
 import io.idempotent.it.server.OpenLibertyServer;
-import io.idempotent.it.server.Payara;
-import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.QuarkusServer;
-import io.idempotent.it.server.ServerProcess;
-import io.idempotent.it.server.WildFlyServer;
+import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.testing.TestDatabase;
 import io.idempotent.testing.archive.Libraries;
 import io.idempotent.testing.archive.TestArchives;
@@ -57,22 +55,22 @@ class LockLevelsIT {
 
     @Test
     void payara() throws Exception {
-        play(new PayaraMicroServer("Payara levels", Payara.V7), "transaction-isolation-level=read-committed");
+        play(KeptServer.payara(), "transaction-isolation-level=read-committed");
     }
 
     @Test
+    @Tag("nightly")
     void glassFish() throws Exception {
         play(new GlassFishServer("GlassFish levels"), "transaction-isolation-level=read-committed");
     }
 
     @Test
     void wildFly() throws Exception {
-        play(
-                new WildFlyServer("WildFly levels", "wildfly"),
-                "<transaction-isolation>TRANSACTION_READ_COMMITTED</transaction-isolation>");
+        play(KeptServer.wildFly(), "<transaction-isolation>TRANSACTION_READ_COMMITTED</transaction-isolation>");
     }
 
     @Test
+    @Tag("nightly")
     void openLiberty() throws Exception {
         play(new OpenLibertyServer("Liberty levels"), "isolationLevel=\"TRANSACTION_READ_COMMITTED\"");
     }
@@ -85,20 +83,20 @@ class LockLevelsIT {
         Map<String, String> environment = new HashMap<>(Map.of(nameAndValue[0], nameAndValue[1]));
         environment.put(
                 "QUARKUS_DATASOURCE_JDBC_URL", newPool("quarkus").url().replace("jdbc:mysql:", "jdbc:mariadb:"));
-        try (ServerProcess server = new QuarkusServer("Quarkus levels", "locks")) {
+        try (ServerUnderTest server = new QuarkusServer("Quarkus levels", "locks")) {
             server.start(environment, List.of(program));
             assertRejected(
                     new Http(server.address(program)),
                     "quarkus.datasource.jdbc.transaction-isolation-level=read-committed");
         }
         environment.put("QUARKUS_DATASOURCE_JDBC_TRANSACTION_ISOLATION_LEVEL", "read-committed");
-        try (ServerProcess server = new QuarkusServer("Quarkus levels committed", "locks")) {
+        try (ServerUnderTest server = new QuarkusServer("Quarkus levels committed", "locks")) {
             server.start(environment, List.of(program));
             assertRuns(new Http(server.address(program)));
         }
     }
 
-    private static void play(ServerProcess server, String setting) throws Exception {
+    private static void play(ServerUnderTest server, String setting) throws Exception {
         try (server) {
             String usual = server.provide(newPool("usual").with(Pool.Option.REPEATABLE_READ));
             String committed = server.provide(newPool("committed").with(Pool.Option.READ_COMMITTED));

@@ -12,8 +12,7 @@ import java.util.stream.IntStream;
 import io.idempotent.InvalidOperationException;
 import io.idempotent.it.locks.app.Caller;
 import io.idempotent.it.server.Http;
-import io.idempotent.it.server.ServerProcess;
-import io.idempotent.it.server.WildFlyServer;
+import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.testing.Eventually;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.function.Executable;
@@ -58,10 +57,10 @@ final class LockRecipes {
     private final List<Http> nodes;
     private final Http first;
     private final Http last;
-    private final ServerProcess lastServer;
+    private final ServerUnderTest lastServer;
 
     /** The server is that of the last node. */
-    LockRecipes(LockTraffic traffic, List<Http> nodes, ServerProcess lastServer) {
+    LockRecipes(LockTraffic traffic, List<Http> nodes, ServerUnderTest lastServer) {
         this.lastServer = lastServer;
         this.traffic = traffic;
         this.nodes = nodes;
@@ -194,7 +193,7 @@ final class LockRecipes {
         traffic.run(StockCall.of(last, OWN_TRANSACTION, article));
         String other = usedArticle(OWN_TRANSACTION);
         traffic.run(StockCall.of(last, OWN_TRANSACTION, other));
-        int poolSize = lastServer instanceof WildFlyServer ? 20 : 32;
+        int poolSize = lastServer.description().name().startsWith("WildFly") ? 20 : 32;
         traffic.runBesideOccupiedConnections(poolSize - 1, StockCall.of(last, JOINED, other));
 
         assertThat(queueAtLastLock(OWN_TRANSACTION, StockCall.of(last, RECEIPT, article)))

@@ -31,7 +31,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 /** Runs the server suite on Quarkus, and tests its event loop. */
-@Tag("slow")
 @Tag("smoke")
 class QuarkusIT extends ServerSuite {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -45,7 +44,7 @@ class QuarkusIT extends ServerSuite {
     @Order(6)
     @DisplayName("Flyway runs first; Hibernate's schema per tenant")
     @Override
-    @Tag("full-only")
+    @Tag("slow")
     void flyway() {
         assertMigratesFirst(new QuarkusServer("Quarkus validate"), "validate", SchemaPerTenant::play);
         assertMigratesFirst(new QuarkusServer("Quarkus none"), "none", http -> {});
@@ -54,7 +53,7 @@ class QuarkusIT extends ServerSuite {
     @Test
     @Order(6)
     @DisplayName("same responses with Jackson")
-    @Tag("full-only")
+    @Tag("slow")
     void sameResponsesWithJackson() {
         String[] methods = {"secured", "list", "response", "rest", "mapper"};
         try (QuarkusServer jackson = new QuarkusServer("Quarkus Jackson", "jackson")) {

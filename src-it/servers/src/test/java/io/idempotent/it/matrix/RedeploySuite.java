@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.matrix;
 
-import java.net.http.HttpResponse;
-
 import io.idempotent.it.archive.Applications;
 import io.idempotent.it.archive.Ear;
 import io.idempotent.it.server.Deployment;
@@ -61,26 +59,6 @@ abstract class RedeploySuite extends ServerSuite {
 
         assertSameResponse(http.keyed("orders", key, key), http.keyed("orders", key, key), 200);
         server.undeploy(copies);
-    }
-
-    @Test
-    @Order(7)
-    @DisplayName("Redisson 3")
-    void olderRedisson() {
-        Deployment older = Applications.onRedisson3("older");
-        server.deploy(older);
-        redis().command("FLUSHALL");
-        Http http = new Http(server.address(older));
-        String key = fresh();
-        HttpResponse<byte[]> first = http.keyed("request/header/NORMAL", key, key);
-        HttpResponse<byte[]> second = http.keyed("request/header/NORMAL", key, key);
-
-        assertThat(first.statusCode()).isEqualTo(201);
-        assertThat(second.body()).isEqualTo(first.body());
-        assertThat(second.headers().firstValue("Idempotent-Replayed")).hasValue("true");
-        assertThat(http.effects(key)).isEqualTo(1);
-        assertThat(redis().keys("*").isEmpty()).isFalse();
-        server.undeploy(older);
     }
 
     private void cycle(Deployment deployment) {

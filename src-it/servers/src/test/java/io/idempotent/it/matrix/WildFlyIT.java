@@ -45,7 +45,6 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The suite, and what needs a full profile: messages, and timers on two nodes. */
-@Tag("slow")
 @Tag("smoke")
 @Order(1)
 class WildFlyIT extends RedeploySuite {
@@ -90,7 +89,7 @@ class WildFlyIT extends RedeploySuite {
     @Test
     @Order(9)
     @DisplayName("messages in a database outage")
-    @Tag("full-only")
+    @Tag("slow")
     void messagesInAnOutage(@TempDir Path documented) throws Exception {
         JmsRecipe.assertSurvivesAnOutage(server(), DELIVERY_LIMIT, documented);
     }
@@ -195,7 +194,7 @@ class WildFlyIT extends RedeploySuite {
     @Test
     @Order(9)
     @DisplayName("timer on two nodes")
-    @Tag("full-only")
+    @Tag("slow")
     void timer() {
         Deployment one = Applications.scenarios("node-one", "scenarios-jobs.jar");
         Deployment two = Applications.scenarios("node-two", "scenarios-jobs.jar");

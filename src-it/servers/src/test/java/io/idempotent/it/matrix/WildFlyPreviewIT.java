@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Jakarta EE 11, on a server that rewrites {@code javax} names in the jars. {@link WildFlyIT} has the whole suite. */
-@Tag("slow")
+@Tag("nightly")
 @ExtendWith(MatrixReport.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WildFlyPreviewIT implements Reported {

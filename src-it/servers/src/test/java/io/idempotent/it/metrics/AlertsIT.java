@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import io.idempotent.it.archive.shop.Shop;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
-import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.testing.Eventually;
@@ -25,6 +24,7 @@ import io.idempotent.testing.archive.TestArchives;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import static io.idempotent.it.metrics.Prometheus.FIRING;
 import static io.idempotent.it.metrics.Prometheus.LIMIT;
@@ -32,13 +32,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** A real Prometheus watches two Payara nodes through several incidents. Each node has a pool of two connections. */
-@Tag("slow")
-@Tag("long")
+@Tag("nightly")
+@Isolated("A busy machine would fire alerts")
 class AlertsIT {
     private static final int FIRST_CALLS = 5;
 
-    private final ServerProcess first = new PayaraMicroServer("Payara alerts one", Payara.V7);
-    private final ServerProcess second = new PayaraMicroServer("Payara alerts two", Payara.V7);
+    private final ServerProcess first = new PayaraMicroServer("Payara alerts one");
+    private final ServerProcess second = new PayaraMicroServer("Payara alerts two");
     private final Panels panels;
     private final Panels payments;
     private final List<Http> nodes = new ArrayList<>();

@@ -16,12 +16,11 @@ import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.DroppingServer;
 import io.idempotent.it.server.HelidonServer;
 import io.idempotent.it.server.Http;
+import io.idempotent.it.server.KeptServer;
 import io.idempotent.it.server.OpenLibertyServer;
-import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraAutodeployServer;
-import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.ServerProcess;
-import io.idempotent.it.server.WildFlyServer;
+import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Page;
 import io.idempotent.testing.RedisProcess;
@@ -48,9 +47,9 @@ class MetricsIT {
             """;
 
     @Test
-    void payara6() throws Exception {
+    void payara() throws Exception {
         try (OtlpReceiver collector = new OtlpReceiver();
-                DroppingServer server = new PayaraAutodeployServer("Payara 6 metrics", Payara.V6)) {
+                DroppingServer server = new PayaraAutodeployServer("Payara metrics")) {
             Deployment shop = Deployment.of("shop", createWar(collector.settings()), Till.READY);
             server.start(OtlpReceiver.environment(), List.of(shop));
             assertPublishes(server, shop, "shop");
@@ -63,17 +62,7 @@ class MetricsIT {
     }
 
     @Test
-    void payara7() throws IOException {
-        try (OtlpReceiver collector = new OtlpReceiver();
-                ServerProcess server = new PayaraMicroServer("Payara 7 metrics", Payara.V7)) {
-            Deployment shop = Deployment.of("shop", createWar(collector.settings()), Till.READY);
-            server.start(OtlpReceiver.environment(), List.of(shop));
-            assertPublishes(server, shop, "shop");
-            collector.assertReceivesMetricsAndSpans();
-        }
-    }
-
-    @Test
+    @Tag("nightly")
     void openLiberty() throws Exception {
         String elements = ManualSettings.findBlock("operations/monitoring.md", "xml", "mpMetrics");
         try (DroppingServer server = new OpenLibertyServer("Liberty metrics", elements)) {
@@ -86,6 +75,7 @@ class MetricsIT {
     }
 
     @Test
+    @Tag("nightly")
     void openLiberty_withItsOwnTagForTheApplication_warnsAndServesCalls() throws IOException {
         String elements = ManualSettings.findBlock("operations/monitoring.md", "xml", "mpMetrics");
         // A poll before the application's start would register Liberty's own HTTP timer without the application's tag.
@@ -102,6 +92,7 @@ class MetricsIT {
     }
 
     @Test
+    @Tag("nightly")
     void helidon() throws IOException {
         JavaArchive till = ShrinkWrap.create(JavaArchive.class)
                 .addClasses(Till.class, Undecided.class)
@@ -121,7 +112,7 @@ class MetricsIT {
 
     @Test
     void wildFly_hasNoSuchApi_andStartsWithAWarning() throws IOException {
-        try (ServerProcess server = new WildFlyServer("WildFly metrics", "wildfly")) {
+        try (ServerUnderTest server = KeptServer.wildFly()) {
             Deployment shop = Deployment.of("shop", createWar(""), Till.READY);
             server.start(Map.of(), List.of(shop));
             payTwice(new Http(server.address(shop)));

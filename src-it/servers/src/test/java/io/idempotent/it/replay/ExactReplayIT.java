@@ -4,7 +4,6 @@ package io.idempotent.it.replay;
 
 import java.net.http.HttpResponse;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -18,8 +17,7 @@ import io.idempotent.it.hidden.XmlPayslips;
 import io.idempotent.it.hidden.xml.Contract;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
-import io.idempotent.it.server.Payara;
-import io.idempotent.it.server.PayaraMicroServer;
+import io.idempotent.it.server.KeptServer;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.testing.RedisProcess;
@@ -49,9 +47,7 @@ public class ExactReplayIT {
 
     @Test
     void payara() {
-        assertNoBreach(
-                new PayaraMicroServer("Payara Micro 6 exact", Payara.V6),
-                Applications.scenariosWith("exact", listHiringClasses()));
+        assertNoBreach(KeptServer.payara(), Applications.scenariosWith("exact", listHiringClasses()));
     }
 
     /** Returns the classes that an application needs for {@link HiddenFieldCases}. */
@@ -84,15 +80,13 @@ public class ExactReplayIT {
                 server) {
             server.start(
                     Map.of(
-                            HiddenFieldCases.CLAIM_SETTING
-                                    .replaceAll("\\W", "_")
-                                    .toUpperCase(Locale.ROOT),
+                            HiddenFieldCases.CLAIM_SETTING,
                             "CLAIMED",
-                            "IDEMPOTENT_HTTP_REPEATABLE_PROVIDERS",
+                            "idempotent.http.repeatable-providers",
                             REPEATABLE_PROVIDERS,
-                            "IDEMPOTENT_REDIS_ADDRESS",
+                            "idempotent.redis.address",
                             redis.address(),
-                            "IDEMPOTENT_REDIS_TIMEOUT",
+                            "idempotent.redis.timeout",
                             "PT5S"),
                     List.of(application));
             HiddenFieldCases cases = new HiddenFieldCases(new Client(server, application), false);

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -24,8 +23,7 @@ import io.idempotent.it.ordinary.Purchases;
 import io.idempotent.it.ordinary.ResponseKind;
 import io.idempotent.it.server.BuildOutputs;
 import io.idempotent.it.server.Deployment;
-import io.idempotent.it.server.Payara;
-import io.idempotent.it.server.PayaraMicroServer;
+import io.idempotent.it.server.KeptServer;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.testing.RedisProcess;
@@ -51,7 +49,7 @@ class OrdinaryRetriesIT {
         Deployment one = Applications.scenariosWith("retries", classes);
         Deployment other = Applications.scenariosWith("retries-other", classes);
         try (RedisProcess redis = RedisProcess.started();
-                ServerUnderTest server = new PayaraMicroServer("Payara Micro 6 retries", Payara.V6)) {
+                ServerUnderTest server = KeptServer.payara()) {
             server.start(environment(redis), List.of(one, other));
             List<Sent> firsts = assertNoBreach(server, one);
 
@@ -160,9 +158,6 @@ class OrdinaryRetriesIT {
                 ExactReplayIT.REPEATABLE_PROVIDERS + "," + OrdinaryFilters.DeclaredCors.class.getName());
         settings.put("idempotent.redis.address", redis.address());
         settings.put("idempotent.redis.timeout", "PT5S");
-        Map<String, String> environment = new HashMap<>();
-        settings.forEach(
-                (name, value) -> environment.put(name.replaceAll("\\W", "_").toUpperCase(Locale.ROOT), value));
-        return environment;
+        return settings;
     }
 }

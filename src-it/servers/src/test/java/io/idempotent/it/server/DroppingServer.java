@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.List;
 
 import io.idempotent.testing.Eventually;
-import io.idempotent.testing.Jdk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,8 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 public abstract class DroppingServer extends ServerProcess {
     private static final Duration UNDEPLOY_LIMIT = Duration.ofMinutes(1);
 
-    DroppingServer(String name, String version, Jdk jdk) {
-        super(name, version, jdk);
+    DroppingServer(String name, String version) {
+        super(name, version);
     }
 
     /** The directory. */
@@ -51,7 +50,7 @@ public abstract class DroppingServer extends ServerProcess {
         Files.delete(file(wrong));
     }
 
-    private void copyIn(Deployment deployment) {
+    final void copyIn(Deployment deployment) {
         try {
             // The server may look at any moment, and must not see half of a file.
             Path whole = Files.copy(deployment.war(), directory().resolve(deployment.name() + ".whole"));
@@ -63,13 +62,21 @@ public abstract class DroppingServer extends ServerProcess {
     }
 
     public final void undeploy(Deployment deployment) {
+        undeployAll(List.of(deployment));
+    }
+
+    final void undeployAll(List<Deployment> deployments) {
         try {
-            Files.delete(file(deployment));
+            for (Deployment one : deployments) {
+                Files.delete(file(one));
+            }
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-        if (!Eventually.becomesTrue(UNDEPLOY_LIMIT, () -> isGone(deployment))) {
-            throw new IllegalStateException(deployment.name() + " is not undeployed");
+        for (Deployment one : deployments) {
+            if (!Eventually.becomesTrue(UNDEPLOY_LIMIT, () -> isGone(one))) {
+                throw new IllegalStateException(one.name() + " is not undeployed");
+            }
         }
     }
 

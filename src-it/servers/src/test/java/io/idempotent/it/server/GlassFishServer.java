@@ -3,33 +3,21 @@
 package io.idempotent.it.server;
 
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 
 import io.idempotent.it.ServerJvm;
 import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Loopback;
 
-/** GlassFish with a domain of its own, whose default datasource is its own Derby, in the same process instead of on the network. */
+/** GlassFish Embedded, which is one jar. Its default datasource is its own Derby. */
 public final class GlassFishServer extends DroppingServer {
-    private static final String HTTP_PORT = "8080";
-    private static final String JMS_PORT = "7676";
-    private static final List<String> OTHER_PORTS = List.of("8181", "4848", "3700", "3820", "3920", "8686");
-
-    private static final String POOL = """
-            <jdbc-connection-pool name="DerbyPool" datasource-classname="org.apache.derby.jdbc.EmbeddedDataSource" res-type="javax.sql.DataSource">
-              <property name="databaseName" value="memory:glassfish"/>
-              <property name="connectionAttributes" value=";create=true"/>
-            </jdbc-connection-pool>""";
-
-    /** The default JMS host is "localhost", for which GlassFish listens on all addresses. */
-    private static final String JMS_SERVICE = """
-            <jms-service type="EMBEDDED" default-jms-host="default_JMS_host">
-              <jms-host name="default_JMS_host" host="%s" port="${JMS_PROVIDER_PORT}"/>
-            </jms-service>""".formatted(Loopback.HOST);
+    private static final List<String> IIOP_PORTS = List.of("3700", "3820", "3920");
 
     /** Without validation, GlassFish hands a broken connection out again and again. */
     private static final String OWN_POOL = """
@@ -42,7 +30,7 @@ public final class GlassFishServer extends DroppingServer {
             </jdbc-connection-pool>""";
 
     public GlassFishServer(String name) {
-        super(name, BuildOutputs.version("glassfish"), Jdk.oldestSupported());
+        super(name, BuildOutputs.version("glassfish"));
     }
 
     @Override
@@ -62,38 +50,48 @@ public final class GlassFishServer extends DroppingServer {
 
     @Override
     ProcessBuilder program(List<Deployment> deployments) throws IOException {
-        Path home = BuildOutputs.file("glassfish7/glassfish");
-        Files.createDirectories(domain().getParent());
-        BuildOutputs.copy(home.resolve("domains/domain1"), domain());
-        Files.copy(BuildOutputs.file("h2.jar"), domain().resolve("lib/h2.jar")); // for datasources of applications
+        Path jar = BuildOutputs.file("glassfish-embedded.jar");
+        Path libraries = Files.createDirectories(domain().resolve("lib"));
+        Files.copy(BuildOutputs.file("h2.jar"), libraries.resolve("h2.jar")); // for datasources of applications
         for (Path driver : drivers()) {
-            Files.copy(driver, domain().resolve("lib").resolve(driver.getFileName()));
+            Files.copy(driver, libraries.resolve(driver.getFileName()));
         }
-        // By default a duplicate of a claim waits a minute. Derby reads this file in the server's working directory.
-        Files.writeString(
-                domain().resolve("config/derby.properties"),
-                "derby.locks.waitTimeout=5\nderby.locks.deadlockTimeout=1\nderby.language.sequence.preallocator=100000\n");
-        Path configuration = domain().resolve("config/domain.xml");
-        Files.writeString(configuration, withOwnPools(onLoopback(Files.readString(configuration))));
+        Path configuration = Files.writeString(
+                Files.createDirectories(domain().resolve("config")).resolve("domain.xml"),
+                withOwnPools(onLoopback(readConfiguration(jar))));
+        Files.createDirectories(domain().resolve("docroot"));
+        Files.createDirectories(drop());
         dropAll(deployments);
-        ProcessBuilder program = new ProcessBuilder(
-                home.resolve("bin/asadmin").toString(),
-                "start-domain",
-                "--verbose",
-                "--domaindir",
-                domain().getParent().toString(),
-                "domain1");
-        program.environment().put("AS_JAVA", jdk().home().toString());
-        return program;
+        List<String> command = new ArrayList<>(List.of(
+                Jdk.own().program("java"),
+                // By default a duplicate of a claim waits a minute.
+                "-Dderby.locks.waitTimeout=5",
+                "-Dderby.locks.deadlockTimeout=1",
+                "-Dderby.language.sequence.preallocator=100000",
+                "-jar",
+                jar.toString(),
+                "--instanceRoot=" + domain(),
+                "--domainConfigFile=" + configuration,
+                "--httpPort=" + port(),
+                "--noInfo"));
+        command.addAll(1, ServerJvm.OPTIONS);
+        return new ProcessBuilder(command);
     }
 
+    /** The jar itself deploys a folder named "autodeploy" only once, and serves a single WAR at the root. */
     @Override
     Path drop() {
         return domain().resolve("autodeploy");
     }
 
     private Path domain() {
-        return directory().resolve("domains/domain1");
+        return directory().resolve("domain");
+    }
+
+    private static String readConfiguration(Path jar) throws IOException {
+        try (FileSystem files = FileSystems.newFileSystem(jar)) {
+            return Files.readString(files.getPath("org/glassfish/embed/domain.xml"));
+        }
     }
 
     private String withOwnPools(String configuration) {
@@ -115,19 +113,16 @@ public final class GlassFishServer extends DroppingServer {
         return changed;
     }
 
-    private String onLoopback(String configuration) {
+    private static String onLoopback(String configuration) {
         String changed = configuration
-                .replaceAll("(?s)<jdbc-connection-pool [^>]*name=\"DerbyPool\".*?</jdbc-connection-pool>", POOL)
-                .replaceAll("-Xmx\\d+m", String.join("</jvm-options><jvm-options>", ServerJvm.OPTIONS))
                 .replace("address=\"0.0.0.0\"", "address=\"" + Loopback.HOST + "\"")
                 .replace("<network-listener port", "<network-listener address=\"" + Loopback.HOST + "\" port")
-                .replace("port=\"" + HTTP_PORT + '"', "port=\"" + port() + '"')
+                // The broker would listen on all addresses.
+                .replace("<jms-service type=\"EMBEDDED\"", "<jms-service type=\"DISABLED\"")
+                .replace("autodeploy-enabled=\"false\"", "autodeploy-enabled=\"true\"")
                 // The default of five threads cannot hold all requests of the shutdown test.
-                .replaceFirst("<thread-pool name=\"http-thread-pool\"", "$0 max-thread-pool-size=\"20\"")
-                .replaceFirst("<config name=\"server-config\">", "$0" + Matcher.quoteReplacement(JMS_SERVICE))
-                .replace("telnet.port=6666", "telnet.port=" + Loopback.freePort())
-                .replace("value=\"" + JMS_PORT + '"', "value=\"" + Loopback.freePort() + '"');
-        for (String other : OTHER_PORTS) {
+                .replaceFirst("<thread-pool name=\"http-thread-pool\"", "$0 max-thread-pool-size=\"20\"");
+        for (String other : IIOP_PORTS) {
             changed = changed.replace("port=\"" + other + '"', "port=\"" + Loopback.freePort() + '"');
         }
         return changed;

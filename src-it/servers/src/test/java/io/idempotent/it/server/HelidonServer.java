@@ -20,9 +20,9 @@ import io.idempotent.testing.Jdk;
 
 /** The scenarios in a Helidon application, which is a class path. */
 public final class HelidonServer extends ServerProcess {
-    private static final String LIBRARIES = "helidon/target/libraries";
+    private static final String LIBRARIES = "helidon/scenarios/target/libraries";
     private static final Map<String, Path> JARS = new ConcurrentHashMap<>();
-    private static final String SCENARIOS = "helidon";
+    private static final String SCENARIOS = "helidon/scenarios";
 
     private final String module;
     private final List<Path> further;
@@ -33,7 +33,7 @@ public final class HelidonServer extends ServerProcess {
 
     /** Runs the application of another module of {@code src-it}. */
     public HelidonServer(String name, String module, Path... further) {
-        super(name, BuildOutputs.versionIn(LIBRARIES, "helidon-microprofile-core-"), Jdk.own());
+        super(name, BuildOutputs.versionIn(LIBRARIES, "helidon-microprofile-core-"));
         this.module = module;
         this.further = List.of(further);
     }
@@ -46,13 +46,13 @@ public final class HelidonServer extends ServerProcess {
     @Override
     Optional<ClassArchive> classArchive() {
         return module.equals(SCENARIOS) && further.isEmpty()
-                ? Optional.of(ClassArchive.of("helidon", jdk().home()))
+                ? Optional.of(ClassArchive.of("helidon"))
                 : Optional.empty();
     }
 
     @Override
     ProcessBuilder program(List<Deployment> deployments) throws IOException {
-        ProcessBuilder program = new ProcessBuilder(jdk().program("java"), "-cp", classPath(), "io.helidon.Main");
+        ProcessBuilder program = new ProcessBuilder(Jdk.own().program("java"), "-cp", classPath(), "io.helidon.Main");
         program.command().addAll(1, ServerJvm.OPTIONS);
         program.environment().put("SERVER_PORT", String.valueOf(port()));
         return program;
@@ -62,7 +62,8 @@ public final class HelidonServer extends ServerProcess {
     private static Path packed(String directory) {
         return JARS.computeIfAbsent(directory, name -> {
             Path jar = BuildOutputs.directory("helidon-" + name + ".jar");
-            String files = BuildOutputs.program("helidon/target/" + name).toString();
+            String files =
+                    BuildOutputs.program("helidon/scenarios/target/" + name).toString();
             int status = ToolProvider.findFirst("jar")
                     .orElseThrow()
                     .run(System.out, System.err, "--create", "--file", jar.toString(), "-C", files, ".");

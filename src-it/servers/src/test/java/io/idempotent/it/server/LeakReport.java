@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 import io.idempotent.testing.Eventually;
+import io.idempotent.testing.Jdk;
 import io.idempotent.testing.RedisProcess;
 
 /**
@@ -29,7 +30,7 @@ public record LeakReport(long loaders, long threads, long clients) {
     public static LeakReport of(ServerProcess server, RedisProcess redis) {
         return new LeakReport(
                 countLoaders(server, LIBRARY),
-                count(THREAD, server.jdk().jcmd(findPid(server), "Thread.print")),
+                count(THREAD, Jdk.own().jcmd(findPid(server), "Thread.print")),
                 count(CLIENT, redis.command("CLIENT", "LIST").get(0)) - 1);
     }
 
@@ -48,9 +49,9 @@ public record LeakReport(long loaders, long threads, long clients) {
     /** Collects the server's garbage, and counts the class loaders that still have a copy of the class. */
     public static long countLoaders(ServerProcess server, String className) {
         long pid = findPid(server);
-        server.jdk().jcmd(pid, "GC.run");
+        Jdk.own().jcmd(pid, "GC.run");
         return count(
-                Pattern.compile(Pattern.quote(className + "/0x")), server.jdk().jcmd(pid, "VM.class_hierarchy"));
+                Pattern.compile(Pattern.quote(className + "/0x")), Jdk.own().jcmd(pid, "VM.class_hierarchy"));
     }
 
     /** GlassFish has two JVMs, of which the first only starts the second. */

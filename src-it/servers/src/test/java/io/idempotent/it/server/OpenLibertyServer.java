@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 
 import io.idempotent.it.ServerJvm;
 import io.idempotent.it.archive.shop.MigratingListener;
-import io.idempotent.testing.Jdk;
 
 /** Open Liberty with the web profile, MicroProfile Config, OpenAPI 4 and a default datasource, in a user directory of its own. */
 public final class OpenLibertyServer extends DroppingServer {
@@ -41,7 +40,7 @@ public final class OpenLibertyServer extends DroppingServer {
 
     /** The elements are added to its {@code server.xml}. */
     public OpenLibertyServer(String name, String... elements) {
-        super(name, BuildOutputs.version("openliberty"), Jdk.own());
+        super(name, BuildOutputs.version("openliberty"));
         this.elements = String.join("\n", elements);
     }
 

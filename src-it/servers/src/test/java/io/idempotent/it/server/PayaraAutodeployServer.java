@@ -12,12 +12,10 @@ import io.idempotent.it.ClassArchive;
 import io.idempotent.it.PayaraMicro;
 
 /** Payara Micro with its applications in the autodeploy directory, so that they can be undeployed. */
-public final class PayaraAutodeployServer extends DroppingServer {
-    private final Payara release;
+public sealed class PayaraAutodeployServer extends DroppingServer permits KeptPayara {
 
-    public PayaraAutodeployServer(String name, Payara release) {
-        super(name, release.version(), release.jdk());
-        this.release = release;
+    public PayaraAutodeployServer(String name) {
+        super(name, BuildOutputs.version("payara-micro"));
     }
 
     @Override
@@ -27,7 +25,7 @@ public final class PayaraAutodeployServer extends DroppingServer {
 
     @Override
     Optional<ClassArchive> classArchive() {
-        return Optional.of(release.classArchive());
+        return Optional.of(ClassArchive.of("payara-micro"));
     }
 
     @Override
@@ -35,7 +33,7 @@ public final class PayaraAutodeployServer extends DroppingServer {
         Files.createDirectories(drop());
         dropAll(deployments);
         List<String> switches = PayaraMicroServer.preparePools(this, List.of());
-        return new ProcessBuilder(PayaraMicro.command(jdk(), release.jar(), directory(), port(), switches));
+        return new ProcessBuilder(PayaraMicro.command(PayaraMicro.jar(), directory(), port(), switches));
     }
 
     @Override

@@ -15,13 +15,11 @@ import io.idempotent.it.PayaraMicro;
 
 /** Payara Micro, which is one jar. */
 public final class PayaraMicroServer extends ServerProcess {
-    private final Payara release;
     private final List<String> setup;
 
     /** The {@code asadmin} commands in {@code setup} run before the applications are deployed. */
-    public PayaraMicroServer(String name, Payara release, String... setup) {
-        super(name, release.version(), release.jdk());
-        this.release = release;
+    public PayaraMicroServer(String name, String... setup) {
+        super(name, BuildOutputs.version("payara-micro"));
         this.setup = List.of(setup);
     }
 
@@ -32,27 +30,31 @@ public final class PayaraMicroServer extends ServerProcess {
 
     @Override
     Optional<ClassArchive> classArchive() {
-        return Optional.of(release.classArchive());
+        return Optional.of(ClassArchive.of("payara-micro"));
     }
 
     @Override
     ProcessBuilder program(List<Deployment> deployments) throws IOException {
         List<String> switches = new ArrayList<>(preparePools(this, setup));
         deployments.forEach(one -> switches.addAll(List.of("--deploy", one.war().toString())));
-        return new ProcessBuilder(PayaraMicro.command(jdk(), release.jar(), directory(), port(), switches));
+        return new ProcessBuilder(PayaraMicro.command(PayaraMicro.jar(), directory(), port(), switches));
     }
 
     /** Returns the switches that install a server's drivers, define its pools, and then run further commands. */
     static List<String> preparePools(ServerProcess server, List<String> setup) throws IOException {
         List<String> switches = new ArrayList<>();
         server.drivers().forEach(driver -> switches.addAll(List.of("--addlibs", driver.toString())));
-        Stream<String> pools = server.ownPools().stream()
-                .flatMap(pool -> Stream.concat(Stream.of(definition(pool, server.jndiName(pool))), settings(pool)));
+        Stream<String> pools = server.ownPools().stream().flatMap(pool -> commandsFor(pool, server.jndiName(pool)));
         Path commands = Files.write(
                 server.directory().resolve("postboot.txt"),
                 Stream.concat(pools, setup.stream()).toList());
         switches.addAll(List.of("--postbootcommandfile", commands.toString()));
         return switches;
+    }
+
+    /** Returns the {@code asadmin} commands that create a pool. */
+    static Stream<String> commandsFor(Pool pool, String jndiName) {
+        return Stream.concat(definition(pool, jndiName).lines(), settings(pool));
     }
 
     private static String definition(Pool pool, String jndiName) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import com.mysql.cj.jdbc.MysqlDataSource;
 import com.mysql.cj.jdbc.MysqlXADataSource;
@@ -90,6 +91,13 @@ public record Pool(String name, String url, boolean isXa, boolean isOfServer, Se
             case "mysql" -> isXa ? MysqlXADataSource.class : MysqlDataSource.class;
             default -> MariaDbDataSource.class;
         };
+    }
+
+    /** Returns the drivers of all kinds of pool. */
+    static List<Path> allDrivers() {
+        return Stream.of(PGSimpleDataSource.class, MysqlDataSource.class, MariaDbDataSource.class)
+                .map(Jars::jarOf)
+                .toList();
     }
 
     public Path driver() {

@@ -19,7 +19,7 @@ public final class QuarkusServer extends ServerProcess {
     }
 
     public QuarkusServer(String name, String module) {
-        super(name, BuildOutputs.versionIn(built(module) + "/lib/main", "io.quarkus.quarkus-core-"), Jdk.own());
+        super(name, BuildOutputs.versionIn(built(module) + "/lib/main", "io.quarkus.quarkus-core-"));
         this.module = module;
     }
 
@@ -35,13 +35,13 @@ public final class QuarkusServer extends ServerProcess {
 
     @Override
     Optional<ClassArchive> classArchive() {
-        return module.equals("jsonb") ? Optional.of(ClassArchive.of("quarkus", jdk().home())) : Optional.empty();
+        return module.equals("jsonb") ? Optional.of(ClassArchive.of("quarkus")) : Optional.empty();
     }
 
     @Override
     ProcessBuilder program(List<Deployment> deployments) {
         Path jar = BuildOutputs.program(built(module)).resolve("quarkus-run.jar");
-        ProcessBuilder program = new ProcessBuilder(jdk().program("java"), "-jar", jar.toString());
+        ProcessBuilder program = new ProcessBuilder(Jdk.own().program("java"), "-jar", jar.toString());
         program.command().addAll(1, ServerJvm.OPTIONS);
         program.environment().put("QUARKUS_HTTP_PORT", String.valueOf(port()));
         return program;
@@ -49,6 +49,6 @@ public final class QuarkusServer extends ServerProcess {
 
     @Override
     public Optional<String> openApiPath() {
-        return Optional.of("/q/openapi");
+        return module.equals("jsonb") ? Optional.of("/q/openapi") : Optional.empty();
     }
 }

@@ -13,12 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -38,13 +36,8 @@ public abstract class ServerProcess implements ServerUnderTest {
             "IDEMPOTENT-2(02|60|61)|Address already in use|OutOfMemoryError|Exception while loading the app :(?! CDI deployment failure)"
                     + "|Exception while (preparing|deploying) the app|Autodeploy failed");
 
-    private static final Set<String> ADDRESSES_OF_REDIS = Set.of("IDEMPOTENT_REDIS_ADDRESS", "TEST_REDIS");
-    private static final Map<String, String> SETTINGS_OF_REDIS_ALONE =
-            Map.of("IDEMPOTENT_REDIS_KEY_PREFIX", "idempotent:", "IDEMPOTENT_REDIS_RETENTION", "24h");
-
     private final String name;
     private final String version;
-    private final Jdk jdk;
     private final int port = Loopback.freePort();
     private final Path directory;
     private final HttpClient client =
@@ -56,17 +49,16 @@ public abstract class ServerProcess implements ServerUnderTest {
     /** A start script can end at SIGTERM while its JVM is still shutting down. */
     private volatile List<ProcessHandle> terminated = List.of();
 
-    ServerProcess(String name, String version, Jdk jdk) {
+    ServerProcess(String name, String version) {
         this.name = name;
         this.version = version;
-        this.jdk = jdk;
         this.directory = BuildOutputs.directory("run")
                 .resolve(name.toLowerCase(Locale.ROOT).replace(' ', '-'));
     }
 
     @Override
     public final Description description() {
-        return new Description(name, version, jdk.version());
+        return new Description(name, version, Jdk.own().version());
     }
 
     /** How the server is called; its files are prepared here, too. */
@@ -107,7 +99,7 @@ public abstract class ServerProcess implements ServerUnderTest {
         }
     }
 
-    /** Installs a pool's driver at the start, and defines the pool if it is the server's. Returns its JNDI name. */
+    @Override
     public final String provide(Pool pool) {
         pools.add(pool);
         return pool.isOfServer() ? jndiName(pool) : "java:app/jdbc/shop";
@@ -121,7 +113,7 @@ public abstract class ServerProcess implements ServerUnderTest {
         return pools.stream().filter(Pool::isOfServer).distinct().toList();
     }
 
-    final List<Path> drivers() {
+    List<Path> drivers() {
         return pools.stream().map(Pool::driver).distinct().toList();
     }
 
@@ -131,10 +123,6 @@ public abstract class ServerProcess implements ServerUnderTest {
 
     final int port() {
         return port;
-    }
-
-    public final Jdk jdk() {
-        return jdk;
     }
 
     @Override
@@ -149,11 +137,8 @@ public abstract class ServerProcess implements ServerUnderTest {
                                 1,
                                 recording.map(ClassArchive.Recording::options).orElseGet(archive::options));
             });
-            program.environment().put("JAVA_HOME", jdk().home().toString());
-            if (!Collections.disjoint(environment.keySet(), ADDRESSES_OF_REDIS)) {
-                program.environment().putAll(SETTINGS_OF_REDIS_ALONE);
-            }
-            program.environment().putAll(environment);
+            program.environment().put("JAVA_HOME", Jdk.own().home().toString());
+            program.environment().putAll(ServerSettings.asVariables(environment));
             process = Optional.of(ChildProcess.start(program, printed()));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

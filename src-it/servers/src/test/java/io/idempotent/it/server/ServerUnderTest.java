@@ -13,10 +13,13 @@ public interface ServerUnderTest extends AutoCloseable {
     /** Describes the server, even if it cannot start on this machine. */
     Description description();
 
+    /** Installs a pool's driver, and defines the pool if it is the server's. Call it before the start. Returns its JNDI name. */
+    String provide(Pool pool);
+
     /**
      * Starts the server with applications, and returns when those that must deploy respond.
      *
-     * @param environment variables from which the applications read their configuration
+     * @param environment the settings of the applications, by their own names or by those of their variables
      * @param deployments the applications to deploy
      */
     void start(Map<String, String> environment, List<Deployment> deployments);

@@ -13,12 +13,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.idempotent.it.ServerJvm;
-import io.idempotent.testing.Jdk;
 import io.idempotent.testing.Loopback;
 import io.idempotent.testing.Page;
 
 /** WildFly's full profile, with a base directory of its own. */
-public final class WildFlyServer extends DroppingServer {
+public sealed class WildFlyServer extends DroppingServer permits KeptWildFly {
     private static final String CONFIGURATION = "standalone-full.xml";
     private static final String READ_COMMITTED =
             "<transaction-isolation>TRANSACTION_READ_COMMITTED</transaction-isolation>";
@@ -28,7 +27,7 @@ public final class WildFlyServer extends DroppingServer {
 
     /** The distribution is {@code wildfly} or {@code wildfly-preview}. */
     public WildFlyServer(String name, String distribution) {
-        super(name, BuildOutputs.version("wildfly"), Jdk.own());
+        super(name, BuildOutputs.version("wildfly"));
         this.distribution = distribution;
     }
 
@@ -94,7 +93,7 @@ public final class WildFlyServer extends DroppingServer {
         return "java:/jdbc/" + pool.name();
     }
 
-    private String definition(Pool pool) {
+    final String definition(Pool pool) {
         String template = pool.isXa() ? """
                 <xa-datasource jndi-name="%s" pool-name="%s">
                   <xa-datasource-property name="Url">%s</xa-datasource-property>

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
-import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
@@ -78,7 +77,7 @@ class SettingNamesIT {
 
     @Test
     void payara() {
-        try (ServerProcess server = new PayaraMicroServer("Payara setting names", Payara.V7)) {
+        try (ServerProcess server = new PayaraMicroServer("Payara setting names")) {
             startAndTestWars(server);
         }
     }

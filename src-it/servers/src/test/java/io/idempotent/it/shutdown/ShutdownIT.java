@@ -53,17 +53,20 @@ class ShutdownIT {
     }
 
     @Test
+    @Tag("nightly")
     void glassFish() {
         play(node -> new GlassFishServer("GlassFish shutdown " + node), war(), Map.of(), server -> {});
     }
 
     @Test
+    @Tag("nightly")
     void openLiberty() {
         play(node -> new OpenLibertyServer("Liberty shutdown " + node), war(), Map.of(), server -> {});
     }
 
     /** Helidon's port stays open during the wait, and it would interrupt a request that began then. */
     @Test
+    @Tag("nightly")
     void helidon() {
         Deployment application = Applications.program().scenarios();
         try (RedisProcess redis = RedisProcess.started()) {

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 
 import io.idempotent.it.server.Deployment;
-import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.ServerProcess;
@@ -31,7 +30,7 @@ final class Cluster implements AutoCloseable {
 
     void start(List<Edition> editions) throws Exception {
         for (String name : List.of("0", "1")) {
-            nodes.add(new PayaraMicroServer("Payara warehouse " + name, Payara.V7));
+            nodes.add(new PayaraMicroServer("Payara warehouse " + name));
         }
         for (Edition edition : editions) {
             install(edition);

@@ -28,7 +28,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
  * Runs the warehouse on two Payara nodes, first in calm and then through crashes. All seeds and editions share one
  * start of the cluster. {@code docs/internals/evidence.md} explains the system properties.
  */
-@Tag("long")
+@Tag("nightly")
 @Isolated("The report compares times")
 class WarehouseIT {
     private static final int WARM_UP_STEPS = 60;

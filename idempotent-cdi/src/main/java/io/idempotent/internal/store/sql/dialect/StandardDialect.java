@@ -95,14 +95,11 @@ abstract class StandardDialect implements Dialect {
 
     @Override
     public void bind(PreparedStatement statement, int index, String name, Object value) throws SQLException {
-        if (value instanceof Bytes bytes) {
-            statement.setBytes(index, bytes.toArray());
-        } else if (value instanceof Number number) {
-            statement.setLong(index, number.longValue());
-        } else if (value instanceof Optional<?>) {
-            statement.setNull(index, Types.NULL);
-        } else {
-            statement.setString(index, value.toString());
+        switch (value) {
+            case Bytes bytes -> statement.setBytes(index, bytes.toArray());
+            case Number number -> statement.setLong(index, number.longValue());
+            case Optional<?> _ -> statement.setNull(index, Types.NULL);
+            default -> statement.setString(index, value.toString());
         }
     }
 

@@ -183,7 +183,7 @@ class DocumentNumbersTest extends AbstractSqlTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("nightly")
     void twoNodes_underLongLoad_neverGiveANumberTwice() throws Exception {
         draw(Soak.length(4_000, 100_000), 1);
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The purge of many expired records, a million with {@code -Dsoak}, blocks no caller. */
-@Tag("long")
+@Tag("nightly")
 @OnDatabases({TestDatabase.POSTGRESQL, TestDatabase.MARIADB})
 class MillionRowsTest extends AbstractSqlTest {
     private static final int ROWS = Soak.length(50_000, 1_000_000);

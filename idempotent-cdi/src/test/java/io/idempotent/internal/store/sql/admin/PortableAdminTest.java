@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** The tests of this package, on the databases of the portable dialect. */
 class PortableAdminTest {
     @Nested
-    @Tag("long")
+    @Tag("nightly")
     @OnDatabases({TestDatabase.DERBY, TestDatabase.HSQLDB, TestDatabase.H2_ORACLE})
     class Purges extends PurgeTest {
         @Test
@@ -22,7 +22,7 @@ class PortableAdminTest {
     }
 
     @Nested
-    @Tag("long")
+    @Tag("nightly")
     @OnDatabases({TestDatabase.DERBY, TestDatabase.HSQLDB, TestDatabase.H2_ORACLE})
     class Numbers extends DocumentNumbersTest {
         @Test
@@ -32,7 +32,7 @@ class PortableAdminTest {
     }
 
     @Nested
-    @Tag("long")
+    @Tag("nightly")
     @OnDatabases({TestDatabase.DERBY, TestDatabase.HSQLDB, TestDatabase.H2_ORACLE})
     class Records extends SqlRecordsTest {}
 }

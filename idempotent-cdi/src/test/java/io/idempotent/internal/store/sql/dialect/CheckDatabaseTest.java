@@ -162,7 +162,7 @@ class CheckDatabaseTest {
                         line -> assertThat(line).contains("aborts", "did not notice"));
     }
 
-    @Tag("long")
+    @Tag("nightly")
     @ParameterizedTest
     @EnumSource(names = {"DERBY", "HSQLDB", "H2_ORACLE"})
     void portableDatabase_passes_andIsLeftEmpty(TestDatabase database) throws SQLException {
@@ -244,7 +244,7 @@ class CheckDatabaseTest {
     }
 
     /** With this mistake in a dialect, the caller's work would be rolled back without an error. */
-    @Tag("long")
+    @Tag("nightly")
     @Test
     void vendorThatOverlooksTheRollbackOfALockTimeout_isCaught() throws SQLException {
         List<Code> errors = List.of(
@@ -257,7 +257,7 @@ class CheckDatabaseTest {
     }
 
     /** With this faulty dialect, a call that has lost its key can still commit. */
-    @Tag("long")
+    @Tag("nightly")
     @Test
     void doubleEffect_isCaughtByTheRace() {
         Dialect real = Dialects.of("H2");

@@ -21,6 +21,8 @@ import jakarta.ws.rs.container.AsyncResponse;
 import jakarta.ws.rs.container.Suspended;
 import jakarta.ws.rs.core.Response;
 
+import io.smallrye.common.annotation.Blocking;
+
 /** The ways in which a CDI bean can be a transactional resource. None of these resources is idempotent itself. */
 public final class CheckoutResources {
     private CheckoutResources() {}
@@ -54,6 +56,7 @@ public final class CheckoutResources {
         @POST
         @Path("stage")
         @Transactional
+        @Blocking // A current Quarkus would run this method on its event loop, where it begins no transaction.
         public CompletionStage<Response> stage(String request) {
             return CompletableFuture.completedFuture(checkout.serve(request));
         }

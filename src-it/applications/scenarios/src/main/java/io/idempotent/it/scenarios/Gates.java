@@ -18,7 +18,16 @@ public class Gates {
 
     /** Waits at the key's gate, unless it was opened before. */
     public void pass(String key) {
+        pass(gate(key));
+    }
+
+    /** Returns the same wait for a thread on which this bean cannot be called. */
+    Runnable prepareWait(String key) {
         Gate gate = gate(key);
+        return () -> pass(gate);
+    }
+
+    private static void pass(Gate gate) {
         gate.reached.countDown();
         try {
             if (!gate.open.await(LIMIT_SECONDS, TimeUnit.SECONDS)) {

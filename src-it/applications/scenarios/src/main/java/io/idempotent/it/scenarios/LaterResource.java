@@ -4,6 +4,8 @@ package io.idempotent.it.scenarios;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -46,7 +48,8 @@ public class LaterResource {
     @Idempotent(name = "stage", type = KeyType.HEADER, recovery = Recovery.RETRY)
     public CompletionStage<Receipt> stage(String body) {
         effects.addAlone(body);
-        return CompletableFuture.supplyAsync(() -> receipt(body));
+        // The common pool has none of the application's context, not even its class loader.
+        return receiptLater(body, ForkJoinPool.commonPool());
     }
 
     /**
@@ -61,11 +64,11 @@ public class LaterResource {
     @Idempotent(name = "suspended", type = KeyType.HEADER, durability = Durability.VOLATILE)
     public void suspended(String body, @Suspended AsyncResponse answer) {
         effects.addAlone(body);
-        var unused = CompletableFuture.supplyAsync(() -> answer.resume(receipt(body)));
+        // GlassFish can resume a request only on a thread that has the application's class loader.
+        var _ = receiptLater(body, task -> new Thread(task).start()).thenAccept(answer::resume);
     }
 
-    private Receipt receipt(String body) {
-        gates.pass(body);
-        return Work.receipt(body, "1");
+    private CompletableFuture<Receipt> receiptLater(String body, Executor threads) {
+        return CompletableFuture.runAsync(gates.prepareWait(body), threads).thenApply(_ -> Work.receipt(body, "1"));
     }
 }

@@ -12,12 +12,18 @@ import io.idempotent.Idempotent;
 /** The idempotent methods. */
 @Stateless
 public class Desk {
-    @Idempotent(name = "place", key = "#{order}", payload = {})
+    @Idempotent(
+            name = "place",
+            key = "#{order}",
+            payload = {})
     public void place(String order, Step step) throws Exception {
         step.run(order);
     }
 
-    @Idempotent(name = "place-alone", key = "#{order}", payload = {})
+    @Idempotent(
+            name = "place-alone",
+            key = "#{order}",
+            payload = {})
     @TransactionAttribute(TransactionAttributeType.REQUIRES_NEW)
     public void placeAlone(String order, Step step) throws Exception {
         step.run(order);

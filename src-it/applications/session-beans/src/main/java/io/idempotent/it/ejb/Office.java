@@ -62,7 +62,10 @@ public class Office {
         }
     }
 
-    @Idempotent(name = "office-with-event", key = "#{order}", payload = {})
+    @Idempotent(
+            name = "office-with-event",
+            key = "#{order}",
+            payload = {})
     public void placeWithOwnEvent(String order, TransactionPhase phase) {
         events.fire(new Placed(order, phase));
     }

@@ -82,6 +82,9 @@ public class TenantFactories {
         return Persistence.createEntityManagerFactory(
                 "shop",
                 Map.of(
+                        // Otherwise Payara 7 lets EclipseLink read the descriptor first, which fails.
+                        "jakarta.persistence.provider",
+                        "org.hibernate.jpa.HibernatePersistenceProvider",
                         "hibernate.loaded_classes",
                         List.of(PlainCart.class),
                         "hibernate.archive.scanner",

@@ -5,7 +5,6 @@ package io.idempotent.it.matrix;
 import io.idempotent.it.archive.Applications;
 import io.idempotent.it.server.Deployment;
 import io.idempotent.it.server.Http;
-import io.idempotent.it.server.Payara;
 import io.idempotent.it.server.PayaraMicroServer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -15,14 +14,12 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 @Tag("slow")
-class PayaraMicro7IT extends ServerSuite {
+class PayaraMicroIT extends ServerSuite {
     private static final Deployment WRONG = JakartaData.BY_THE_SERVER.annotatedRepository();
     private static final Deployment RIGHT = JakartaData.BY_THE_SERVER.annotatedCaller();
 
-    PayaraMicro7IT() {
-        super(
-                new PayaraMicroServer("Payara Micro 7", Payara.V7),
-                Applications.wars().and(WRONG, RIGHT));
+    PayaraMicroIT() {
+        super(new PayaraMicroServer("Payara Micro"), Applications.wars().and(WRONG, RIGHT));
     }
 
     @Test
