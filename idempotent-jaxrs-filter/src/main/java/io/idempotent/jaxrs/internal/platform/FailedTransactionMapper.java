@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * transaction fails to end. An application's own mapper of {@code TransactionalException} takes precedence; see
  * {@link TransactionMappers#replace}.
  */
-@Workaround(product = "Payara, GlassFish", versions = "6.2025, 7.2026, 7.0", test = "ServerGuaranteeIT#payara6")
+@Workaround(product = "Payara, GlassFish", versions = "6.2025, 7.2026, 7.0", test = "ServerGuaranteeIT#payara")
 @Priority(Integer.MAX_VALUE / 2)
 public final class FailedTransactionMapper implements ExceptionMapper<TransactionalException> {
     @Context

@@ -8,12 +8,13 @@ import java.util.concurrent.Executor;
 
 import jakarta.ws.rs.container.ContainerRequestContext;
 
+import io.vertx.core.http.HttpServerResponse;
 import org.jboss.resteasy.reactive.server.core.ResteasyReactiveRequestContext;
 import org.jboss.resteasy.reactive.server.spi.ResteasyReactiveContainerRequestContext;
 import org.jboss.resteasy.reactive.server.spi.ServerRestHandler;
 
 /** Does the work of {@link EventLoopRequest} with the classes of Quarkus REST. Other runtimes never load it. */
-@Workaround(product = "Quarkus REST", versions = "3.33", test = "QuarkusIT#reactiveEndpoint")
+@Workaround(product = "Quarkus REST", versions = "3.33, 3.40, 4.0", test = "QuarkusIT#reactiveEndpoint")
 final class QuarkusRequest {
     final ResteasyReactiveRequestContext context;
 
@@ -62,9 +63,9 @@ final class QuarkusRequest {
     }
 
     void outliveClient() {
-        // Quarkus's close handler skips the rest of the request when the client disconnects. A response has only one
-        // such handler, so setting an empty one disables it.
-        context.serverResponse().addCloseHandler(() -> {});
+        // Quarkus's close handlers skip the rest of the request when the client disconnects. Quarkus cannot remove
+        // them, so this removes the one handler of Vert.x that runs them all.
+        context.serverRequest().unwrap(HttpServerResponse.class).closeHandler(null);
         // Keep Quarkus from cancelling the method's asynchronous result when the client disconnects. Other resource
         // methods are not affected, because each method has its own instances of these handlers.
         EventLoopRequest.CANCELLING.forEach(name -> handler(name).ifPresent(EventLoopRequest::disableCancellation));

@@ -14,7 +14,7 @@ import io.idempotent.jaxrs.internal.log.Warnings;
  * Registers {@link FailedTransactionMapper} if Jersey has the mapper that it replaces. Other JAX-RS runtimes never load
  * {@link FailedTransactionMapper}.
  */
-@Workaround(product = "Payara, GlassFish", versions = "6.2025, 7.2026, 7.0", test = "ServerGuaranteeIT#payara6")
+@Workaround(product = "Payara, GlassFish", versions = "6.2025, 7.2026, 7.0", test = "ServerGuaranteeIT#payara")
 public final class TransactionMappers {
     private static final String MAPPER =
             "org.glassfish.jersey.ext.cdi1x.transaction.internal.TransactionalExceptionMapper";
