@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package orders;
 
-import java.net.URI;
 import java.util.Properties;
 import javax.naming.Context;
 import javax.naming.InitialContext;
@@ -14,27 +13,15 @@ import io.idempotent.IdempotencyException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** A standalone client with the server's own client library: IIOP for Payara, and JBoss Remoting for WildFly. */
+/** A standalone client with WildFly's own client library. */
 @SuppressWarnings("BanJNDI") // The names are constants, and the server is the one that the tests have started.
 record EjbClient(String url) implements Client {
-    EjbClient {
-        // The ORB reads its server from system properties.
-        URI server = URI.create(url);
-        System.setProperty("org.omg.CORBA.ORBInitialHost", server.getHost());
-        System.setProperty("org.omg.CORBA.ORBInitialPort", String.valueOf(server.getPort()));
-    }
-
     @Override
     public long place(String requestId, String article, int quantity) throws NamingException, OutOfStockException {
-        RemoteOrders orders = url.startsWith("iiop:") ? onPayara() : onWildFly();
-        return orders.place(requestId, article, quantity);
+        return lookUp().place(requestId, article, quantity);
     }
 
-    private RemoteOrders onPayara() throws NamingException {
-        return InitialContext.doLookup("java:global/orders/RemoteOrdersBean!orders.RemoteOrders");
-    }
-
-    private RemoteOrders onWildFly() throws NamingException {
+    private RemoteOrders lookUp() throws NamingException {
         var settings = new Properties();
         settings.setProperty(Context.INITIAL_CONTEXT_FACTORY, "org.wildfly.naming.client.WildFlyInitialContextFactory");
         settings.setProperty(Context.PROVIDER_URL, url);

@@ -63,7 +63,7 @@ abstract class Server {
         return Files.readString(log, StandardCharsets.ISO_8859_1);
     }
 
-    /** Ends the server like {@code kill -9}. Payara runs in a child process of its launcher. */
+    /** Ends the server like {@code kill -9}. */
     void kill() throws InterruptedException {
         for (ProcessHandle child : process.children().toList()) {
             child.destroyForcibly();
