@@ -54,18 +54,6 @@ need_twemproxy() {
   [[ -x /usr/sbin/nutcracker ]] || from_debian nutcracker
 }
 
-# For Payara 6, GlassFish 7.0 and TomEE 9. The tests find it through the variable.
-need_old_jdk() {
-  local home installed=$tools/openjdk/lib/jvm
-  for home in "${JDK_OLD_HOME:-}" /usr/lib/jvm/* "$installed"; do
-    if [[ -x $home/bin/javac ]] && grep -qsE '^JAVA_VERSION="17[."]' "$home/release"; then
-      export JDK_OLD_HOME=$home
-      return
-    fi
-  done
-  from_conda_forge openjdk 17 JDK_OLD_HOME && export JDK_OLD_HOME=$installed
-}
-
 need_mysql() {
   [[ -z ${MYSQLD:-} ]] || return 0
   MYSQLD=$tools/mysql-server/bin/mysqld

@@ -21,7 +21,7 @@ jobs:
           - name: chaos
             arguments: -Dsoak -Dtest=ChaosTest,HammerTest -pl idempotent-cdi -am test
           - name: load
-            arguments: -Dsoak -Pfull -Dgroups=long -pl idempotent-jaxrs-filter -am test
+            arguments: -Dsoak -Pfull -Dgroups=nightly -pl idempotent-jaxrs-filter -am test
           - name: redeployments
             arguments: -Dsoak -Pfull -Dtest=None -Dit.test=WildFlyIT,OpenLibertyIT verify
           - name: pools
