@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This class sets those three values correctly while a piece of work runs, and restores them afterwards.
  *
- * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0. Test: {@code ServerGuaranteeIT}.
+ * <p>Products: Payara 7.2026, GlassFish 8.0. Test: {@code ServerGuaranteeIT}.
  */
 final class PayaraComponents implements CallingComponent.Server {
     private final PayaraApi api;

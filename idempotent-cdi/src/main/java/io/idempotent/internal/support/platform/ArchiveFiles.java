@@ -24,7 +24,7 @@ import java.util.zip.ZipInputStream;
  * Reads the files of a deployed archive, including the files of nested archives. Each server uses its own kind of URL
  * for these files.
  *
- * <p>Products: WildFly 39, Open Liberty 26.0, GlassFish 7.0, Payara 6.2025 and 7.2026. Tests: {@code PlatformTest},
+ * <p>Products: WildFly 39, Open Liberty 26.0, GlassFish 8.0, Payara 7.2026. Tests: {@code PlatformTest},
  * {@code ServerSuite.startupLog}.
  */
 public final class ArchiveFiles {

@@ -28,7 +28,7 @@ import io.idempotent.internal.support.types.DeclaredTypes;
  * {@code @DataSourceDefinition}, and as beans. The server's default datasource counts only if a declaration names it. A
  * datasource that only a {@code web.xml}, an {@code ejb-jar.xml} or a lookup in code names is missing.
  *
- * <p>Products: Payara 6.2025, WildFly 39, Open Liberty 26.0, Quarkus 3.33. Tests: {@code DeclaredDatasourcesTest},
+ * <p>Products: Payara 7.2026, WildFly 39, Open Liberty 26.0, Quarkus 3.33. Tests: {@code DeclaredDatasourcesTest},
  * {@code LockLevelsIT}.
  */
 public final class DeclaredDatasources {

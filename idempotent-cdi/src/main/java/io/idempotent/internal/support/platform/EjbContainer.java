@@ -9,7 +9,7 @@ import java.util.Optional;
  * container begins the transaction of a {@code REQUIRED} method before any interceptor runs, and no standard API tells
  * the two cases apart. So this class finds the container on the call stack and asks it.
  *
- * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0, WildFly 39, Open Liberty 26. Test: {@code ServerGuaranteeIT}.
+ * <p>Products: Payara 7.2026, GlassFish 8.0, WildFly 39, Open Liberty 26. Test: {@code ServerGuaranteeIT}.
  */
 public final class EjbContainer {
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);

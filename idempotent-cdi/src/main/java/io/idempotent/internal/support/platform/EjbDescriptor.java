@@ -24,7 +24,7 @@ import io.idempotent.internal.support.types.XmlElement;
  * The application exceptions that an EJB module declares in its {@code ejb-jar.xml}. No API offers that file, so it is
  * found from the URL of a bean's class file.
  *
- * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0, WildFly 39, Open Liberty 26.0. Tests: {@code EjbDescriptorTest},
+ * <p>Products: Payara 7.2026, GlassFish 8.0, WildFly 39, Open Liberty 26.0. Tests: {@code EjbDescriptorTest},
  * {@code ServerGuaranteeIT}.
  *
  * @param applicationExceptions the declarations, by the class name of the exception

@@ -10,7 +10,7 @@ import io.idempotent.internal.support.settings.ServerLookup;
  * Works around the peculiarities of GlassFish, and of Payara, which derives from it. The workarounds for their
  * connection pool are in {@link PayaraPool}.
  *
- * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0. Tests: {@code ServerSuite} deploys a specializing bean and runs
+ * <p>Products: Payara 7.2026, GlassFish 8.0. Tests: {@code ServerSuite} deploys a specializing bean and runs
  * Flyway, {@code RedeployIT} finds leaked threads, {@code PayaraMicroIT} deploys a repository.
  */
 public final class GlassFish {

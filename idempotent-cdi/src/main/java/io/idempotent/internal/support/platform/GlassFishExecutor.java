@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * then drops it if it cannot set up the application's context, which happens while any application is being deployed. A
  * task never runs twice. This class is thread-safe.
  *
- * <p>Products: GlassFish 7.0, and Payara, which has the same executor. Test: {@code GlassFishExecutorTest}.
+ * <p>Products: GlassFish 8.0, and Payara, which has the same executor. Test: {@code GlassFishExecutorTest}.
  */
 public final class GlassFishExecutor implements Executor {
     private static final Duration FIRST_WAIT = Duration.ofSeconds(2);

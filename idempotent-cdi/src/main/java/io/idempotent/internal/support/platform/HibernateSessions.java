@@ -9,7 +9,7 @@ import java.util.List;
  * when it joins, but Jakarta Transactions has no method that lists the callbacks. So this class can rule a session out
  * only on Payara, GlassFish, Quarkus and Helidon, whose transaction managers it knows.
  *
- * <p>Products: Hibernate 6.6 and 7.2, Narayana 7.3, Payara 6.2025 and 7.2026. Tests: {@code TransactionEndsIT},
+ * <p>Products: Hibernate 6.6 and 7.2, Narayana 7.3, Payara 7.2026. Tests: {@code TransactionEndsIT},
  * {@code ClosedJpaIT}.
  */
 public final class HibernateSessions {

@@ -7,7 +7,7 @@ import jakarta.enterprise.inject.spi.BeanContainer;
 /**
  * Names the setting that gives a connection pool the isolation level READ COMMITTED.
  *
- * <p>Products: Payara 6.2025, GlassFish 7.0, WildFly 39, Open Liberty 26.0, Quarkus 3.33. Test: {@code LockLevelsIT}.
+ * <p>Products: Payara 7.2026, GlassFish 8.0, WildFly 39, Open Liberty 26.0, Quarkus 3.33. Test: {@code LockLevelsIT}.
  */
 public final class IsolationSetting {
     private IsolationSetting() {}

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Gives reflective access to the public API with which Payara and GlassFish track the running component, such as a
  * servlet or an EJB. The constructor looks up all methods, so it fails at once if one is missing.
  *
- * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0. Test: {@code ServerGuaranteeIT}.
+ * <p>Products: Payara 7.2026, GlassFish 8.0. Test: {@code ServerGuaranteeIT}.
  */
 public final class PayaraApi {
     /**

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * Lists the callbacks of a transaction on Payara or GlassFish. Jakarta Transactions has no method for that, so this class
  * reads private fields.
  *
- * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7. Test: {@code TransactionEndsIT}.
+ * <p>Products: Payara 7.2026, GlassFish 8.0. Test: {@code TransactionEndsIT}.
  */
 final class PayaraCallbacks {
     private static final String TRANSACTION = "com.sun.enterprise.transaction.JavaEETransactionImpl";

@@ -14,7 +14,7 @@ import io.idempotent.internal.support.settings.ServerLookup;
  * <p>Giving a thread its own list with {@link PayaraApi#handlerOf} would be wrong. The threads and tasks that it starts
  * would inherit that list, and a transaction of one would then enlist the connections of another.
  *
- * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0. Test: {@code RedeployIT}.
+ * <p>Products: Payara 7.2026, GlassFish 8.0. Test: {@code RedeployIT}.
  */
 public final class PayaraConnectionLists {
     private final Optional<PayaraApi> api;

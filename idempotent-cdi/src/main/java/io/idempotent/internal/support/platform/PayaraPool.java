@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * and blocks otherwise. So if running transactions held all of the pool's connections, each of them would block when
  * the library asks the pool.
  *
- * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0. Tests: {@code callWithJpa_needsNoSecondConnection} and
+ * <p>Products: Payara 7.2026, GlassFish 8.0. Tests: {@code callWithJpa_needsNoSecondConnection} and
  * {@code callFromAnObserverOfTheCommit_rollsBackWithIt} in {@code EjbTransactionsIT}. Startup warns if the server's classes
  * have changed.
  *

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Temporarily associates a Payara component, such as a servlet or an EJB, with another transaction. During that time,
  * the server does not see the connections that the component had already opened. {@link #close} undoes both changes.
  *
- * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0. Test: {@code ServerGuaranteeIT}.
+ * <p>Products: Payara 7.2026, GlassFish 8.0. Test: {@code ServerGuaranteeIT}.
  */
 public final class PayaraScope {
     private final PayaraApi api;

@@ -13,7 +13,7 @@ import io.idempotent.internal.support.settings.Problem;
  * Recognizes the product-specific names of things that no specification names, such as the anonymous principal or the
  * transaction interceptor.
  *
- * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0, WildFly 39, Open Liberty 26.0, Helidon 4.2, Quarkus 3.33,
+ * <p>Products: Payara 7.2026, GlassFish 8.0, WildFly 39, Open Liberty 26.0, Helidon 4.2, Quarkus 3.33,
  * Jersey 3.1. Tests: {@code PrincipalTest} and {@code ServerSuite.callersWithoutLogin}, {@code InterceptorOrderTest},
  * {@code WrongResourcesTest}.
  */

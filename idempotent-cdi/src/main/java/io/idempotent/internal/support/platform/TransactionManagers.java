@@ -9,7 +9,7 @@ import io.idempotent.internal.support.settings.ServerLookup;
 /**
  * Finds the server's transaction manager, for which Jakarta EE has no standard name.
  *
- * <p>Products: Payara 6.2025 and 7.2026, GlassFish 7.0, Open Liberty 26. Test: {@code RetriesIT}.
+ * <p>Products: Payara 7.2026, GlassFish 8.0, Open Liberty 26. Test: {@code RetriesIT}.
  */
 public final class TransactionManagers {
     private TransactionManagers() {}

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * returns the time until the next firing. The API does not expose a timer's interval. This class is loaded only if
  * the EJB API is present.
  *
- * <p>Products: Payara 6.2025, WildFly 39, Open Liberty 26. Tests: {@code IntervalJobsIT}, {@code JobOutagesIT}.
+ * <p>Products: Payara 7.2026, WildFly 39, Open Liberty 26. Tests: {@code IntervalJobsIT}, {@code JobOutagesIT}.
  */
 final class EjbTimers {
     /** A tick that is at most this far away is awaited; see {@link #readTimeUntilNext}. */

@@ -13,7 +13,7 @@ import io.idempotent.internal.support.settings.Durations;
  * The timing of the timer that triggered a call, as far as its scheduler reports it. A <em>tick</em> is one firing of
  * the timer.
  *
- * <p>Products: Payara 6.2025, WildFly 39, Quarkus 3.33. Test: {@code IntervalJobsIT}.
+ * <p>Products: Payara 7.2026, WildFly 39, Quarkus 3.33. Test: {@code IntervalJobsIT}.
  *
  * @param untilNext the time until the timer fires next, if known; negative if the call is so late that the next tick
  *     has passed

@@ -5,7 +5,6 @@ package io.idempotent.it.existing;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 import io.idempotent.it.lookup.LookupCheck;
@@ -27,12 +26,11 @@ class BeanLookupIT {
         String module = selection.choosesAlternative() ? "lookup-alternatives" : "lookup";
         try (RedisProcess redis = RedisProcess.started();
                 ServerProcess server = new QuarkusServer("Quarkus lookup " + selection, module)) {
-            Map<String, String> environment = new HashMap<>(Map.of("SELECTION", selection.name(), "PROVIDER", "live"));
-            LookupCheck.settings(redis)
-                    .forEach((name, value) ->
-                            environment.put(name.toUpperCase(Locale.ROOT).replaceAll("\\W", "_"), value));
+            Map<String, String> settings = new HashMap<>(LookupCheck.settings(redis));
+            settings.put("SELECTION", selection.name());
+            settings.put("PROVIDER", "live");
             Deployment program = new Deployment("", Path.of(""), "desk/live");
-            server.start(environment, List.of(program));
+            server.start(settings, List.of(program));
 
             new LookupCheck(server.address(program), selection).assertOnlyTheChosenBeansAreCalled();
         }

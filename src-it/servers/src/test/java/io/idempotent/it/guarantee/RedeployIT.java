@@ -115,7 +115,7 @@ class RedeployIT {
     }
 
     /**
-     * GlassFish 7.0 never removes the listeners of a deployment, which hold its class loader. So only threads and
+     * GlassFish 8 never removes the listeners of a deployment, which hold its class loader. So only threads and
      * connections can be judged there. This method fails once GlassFish releases an application.
      */
     private static boolean keepsEveryApplication(DroppingServer server) {

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.locks;
 
+import io.idempotent.it.server.WildFlyServer;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -193,7 +194,7 @@ final class LockRecipes {
         traffic.run(StockCall.of(last, OWN_TRANSACTION, article));
         String other = usedArticle(OWN_TRANSACTION);
         traffic.run(StockCall.of(last, OWN_TRANSACTION, other));
-        int poolSize = lastServer.description().name().startsWith("WildFly") ? 20 : 32;
+        int poolSize = lastServer instanceof WildFlyServer ? 20 : 32;
         traffic.runBesideOccupiedConnections(poolSize - 1, StockCall.of(last, JOINED, other));
 
         assertThat(queueAtLastLock(OWN_TRANSACTION, StockCall.of(last, RECEIPT, article)))

@@ -5,6 +5,8 @@ package io.idempotent.it.server;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The settings that a test gives to all applications of a server. */
 final class ServerSettings {
@@ -16,7 +18,11 @@ final class ServerSettings {
 
     /** Adds what the use of Redis needs. */
     static Map<String, String> complete(Map<String, String> settings) {
-        Map<String, String> all = new HashMap<>(usesRedis(settings) ? OF_REDIS_ALONE : Map.of());
+        Set<String> given =
+                settings.keySet().stream().map(ServerSettings::variableOf).collect(Collectors.toSet());
+        boolean usesRedis = given.contains("IDEMPOTENT_REDIS_ADDRESS") || given.contains("TEST_REDIS");
+        Map<String, String> all = new HashMap<>(usesRedis ? OF_REDIS_ALONE : Map.of());
+        all.keySet().removeIf(name -> given.contains(variableOf(name)));
         all.putAll(settings);
         return all;
     }
@@ -25,15 +31,7 @@ final class ServerSettings {
     static Map<String, String> asVariables(Map<String, String> settings) {
         Map<String, String> variables = new HashMap<>();
         complete(settings).forEach((name, value) -> variables.put(variableOf(name), value));
-        // A test's own variable replaces a default that has the same name as a setting.
-        settings.forEach((name, value) -> variables.put(variableOf(name), value));
         return variables;
-    }
-
-    private static boolean usesRedis(Map<String, String> settings) {
-        return settings.keySet().stream()
-                .map(ServerSettings::variableOf)
-                .anyMatch(name -> name.equals("IDEMPOTENT_REDIS_ADDRESS") || name.equals("TEST_REDIS"));
     }
 
     private static String variableOf(String name) {
