@@ -23,6 +23,7 @@ import io.idempotent.internal.cdi.IdempotencyRuntime;
 import io.idempotent.internal.cdi.check.BeanClassCheck;
 import io.idempotent.internal.cdi.check.BeanMethod;
 import io.idempotent.internal.cdi.check.DatasourceDeclarations;
+import io.idempotent.internal.cdi.check.DefinitionReader;
 import io.idempotent.internal.cdi.check.changes.DeployedOperation;
 import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.support.settings.Binding;
@@ -101,7 +102,7 @@ public final class DeployedOperations {
 
     private static Definition definition(BeanMethod method) {
         List<Problem> problems = new ArrayList<>();
-        Definition definition = Definition.ofMethod(
+        Definition definition = DefinitionReader.ofMethod(
                 method.method(),
                 Binding.find(method.method(), method.beanClass()).orElseThrow(),
                 DatasourceDeclarations.of(method),

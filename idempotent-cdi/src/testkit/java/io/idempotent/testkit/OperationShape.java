@@ -26,7 +26,13 @@ final class OperationShape {
     static List<String> lines(DeployedOperation deployed, boolean hasTenants) {
         Operation operation = deployed.operation();
         String store = operation.recordsInTransaction() ? "database" : store(operation.definition());
-        return lines(operation.definition(), operation.keys(), deployed.result(), deployed.method(), store, hasTenants);
+        return lines(
+                operation.definition(),
+                KeyTemplate.of(operation.keys()),
+                deployed.result(),
+                deployed.method(),
+                store,
+                hasTenants);
     }
 
     /** Describes a method that is not deployed, with the lines that it has on a server. */
