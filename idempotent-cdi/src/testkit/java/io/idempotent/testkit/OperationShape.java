@@ -28,7 +28,7 @@ final class OperationShape {
         String store = operation.recordsInTransaction() ? "database" : store(operation.definition());
         return lines(
                 operation.definition(),
-                KeyTemplate.of(operation.keys()),
+                deployed.keys(),
                 deployed.result(),
                 deployed.method(),
                 store,

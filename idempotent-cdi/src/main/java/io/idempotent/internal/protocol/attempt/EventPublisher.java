@@ -113,7 +113,7 @@ public final class EventPublisher {
                     Duration.ofNanos(ticker.getAsLong() - begin),
                     firstTrace,
                     errorType);
-            call.eventDelivery().execute(() -> observer.get().accept(event));
+            call.source().eventDelivery().execute(() -> observer.get().accept(event));
         }
     }
 }

@@ -34,7 +34,7 @@ final class FenceWait {
      */
     static void beforeFenceIsRead(Attempt attempt, Lease lease) {
         attempt.call().operation().asyncCommit().turnOff();
-        if (attempt.call().commitsAsync()
+        if (attempt.call().key().commitsAsync()
                 && attempt.state().key() == Ownership.RESERVED
                 && LayeredStore.innermost(attempt.call().operation().store()) instanceof DatabaseStore store
                 && store.hasAsyncCommit()) {

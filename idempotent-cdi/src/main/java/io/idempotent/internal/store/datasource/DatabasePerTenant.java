@@ -142,21 +142,7 @@ public final class DatabasePerTenant implements Databases {
      * returned unchanged.
      */
     public Operation forTenant(Operation operation, Optional<String> tenant) {
-        if (!operation.store().equals(ofCurrentTenant)) {
-            return operation;
-        }
-        return new Operation(
-                operation.definition(),
-                tenants.store(tenant),
-                operation.outcomes(),
-                operation.cipher(),
-                operation.transaction(),
-                operation.keys(),
-                operation.isAsync(),
-                operation.asyncCommit(),
-                operation.rules(),
-                operation.seesEclipseLink(),
-                operation.warnings());
+        return operation.store().equals(ofCurrentTenant) ? operation.in(tenants.store(tenant)) : operation;
     }
 
     @Override

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi.check.changes;
 
+import io.idempotent.internal.value.key.KeyTemplate;
 import java.lang.reflect.Type;
 import java.util.Optional;
 
@@ -12,10 +13,11 @@ import io.idempotent.internal.protocol.operation.Operation;
  * An operation with the declarations that its stored records depend on.
  *
  * @param operation the operation
+ * @param keys reads the key from the method's arguments; {@code KeyTemplate.none()} if each call passes its key
  * @param result the declared type of the result that is replayed to duplicates
  * @param method the annotated method; empty if the operation was defined with a builder
  */
-public record DeployedOperation(Operation operation, Type result, Optional<BeanMethod> method) {
+public record DeployedOperation(Operation operation, KeyTemplate keys, Type result, Optional<BeanMethod> method) {
 
     public String name() {
         return operation.name();
