@@ -20,9 +20,8 @@ import io.idempotent.Recovery;
  * Places an order, and catches the failure of an optional step.
  *
  * <p>An unchecked exception that leaves a transactional bean marks the transaction for rollback. With
- * {@code @Transactional} on the endpoint, that transaction includes the order, so the order is lost. A request with a
- * key gets 503, and so does each retry. A request without a key gets the method's own status, such as 201. The library
- * logs IDEMPOTENT-800, once for each operation.
+ * {@code @Transactional} on the endpoint, that transaction includes the order, so the order is lost. The request gets
+ * 503, and so does each retry. The library logs IDEMPOTENT-800, once for each operation.
  *
  * <p>The method {@link #cured} runs the step after the commit. As before the migration, the bonus sees the order, and
  * its failure rolls back only its own writes.

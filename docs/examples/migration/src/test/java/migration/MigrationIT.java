@@ -134,8 +134,8 @@ class MigrationIT {
     }
 
     @Test
-    void caughtException_losesTheOrder_andOnlyACallerWithAKeyIsTold() {
-        assertThat(post("bonus/harmed?points=-1").statusCode()).isEqualTo(hasKey ? 503 : 204);
+    void caughtException_losesTheOrder_andTheCallerGets503() {
+        assertThat(post("bonus/harmed?points=-1").statusCode()).isEqualTo(503);
         awaitEntries("");
     }
 

@@ -229,7 +229,7 @@ public class NotDoneOverHttpTest {
     @Test
     void retryInTheSameTransaction_reportsNoSuccess() throws Exception {
         assertThat(deliver("retried", "old")).startsWith("500");
-        assertThat(deliver(server.request("not-done/retried"), "old")).startsWith("503");
+        assertThat(deliver(server.request("not-done/retried"), "old")).startsWith("500");
         assertThat(COMMITTED).isEmpty();
     }
 }

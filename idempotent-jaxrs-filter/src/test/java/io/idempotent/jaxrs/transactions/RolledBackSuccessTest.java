@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.transactions;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,6 @@ import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -121,8 +121,8 @@ public class RolledBackSuccessTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 503", "false, 204"})
-    void onlyALostSuccess_isLogged_onceForEachOperation(boolean hasKey, int statusOfLostSuccess) throws Exception {
+    @ValueSource(booleans = {true, false})
+    void onlyALostSuccess_gets503_andIsLoggedOnceForEachOperation(boolean hasKey) throws Exception {
         Map<String, String> guests = Map.of("idempotent.http.allow-anonymous", "true");
         try (RedisProcess redis = RedisProcess.started();
                 RunningServer server = RunningServer.with(RunningServer.tieredSettings(redis, guests), Orders.class);
@@ -141,8 +141,8 @@ public class RolledBackSuccessTest {
             assertThat(log.warnings()).noneMatch(line -> line.startsWith("IDEMPOTENT-800"));
 
             for (String method : List.of("response", "stage", "void")) {
-                assertThat(client.post(method, Course.CATCHES)).isEqualTo(statusOfLostSuccess);
-                assertThat(client.post(method, Course.CATCHES)).isEqualTo(statusOfLostSuccess);
+                assertThat(client.post(method, Course.CATCHES)).isEqualTo(503);
+                assertThat(client.post(method, Course.CATCHES)).isEqualTo(503);
                 assertThat(log.warnings())
                         .filteredOn(line -> line.startsWith("IDEMPOTENT-800 operation 'rolled-back-" + method))
                         .singleElement()
