@@ -13,7 +13,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 
 import io.idempotent.Durability;
-import io.idempotent.IdempotencyException;
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
@@ -245,15 +244,12 @@ class RunAgainAndEraseTest {
     }
 
     @Test
-    void whileRedisIsDown_erasingSaysWhatIsLeft_andRunningAgainWorks() {
+    void whileRedisIsDown_erasingAndRunningAgainWork() {
         mail.welcome(address);
-        cacheResultLikeAnEarlierRelease();
         Welcome first = mail.claimed(address);
         redis.command("ACL", "SETUSER", "default", "-eval", "-evalsha");
         try {
-            assertThatExceptionOfType(IdempotencyException.class)
-                    .isThrownBy(() -> records.erase(find("welcome").id(), "olga", "request 17"))
-                    .withMessageContaining("erase it again");
+            assertThat(records.erase(find("welcome").id(), "olga", "request 17")).isTrue();
             assertThat(records.runAgain(find("claimed").id(), "olga", "asked for"))
                     .isTrue();
         } finally {

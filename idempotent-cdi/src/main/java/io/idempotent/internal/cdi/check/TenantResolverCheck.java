@@ -3,41 +3,21 @@
 package io.idempotent.internal.cdi.check;
 
 import java.lang.reflect.Type;
-import java.util.Collection;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 import jakarta.enterprise.inject.Any;
 
-import io.idempotent.KeyType;
 import io.idempotent.internal.cdi.lookup.CdiLookup;
-import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.support.platform.MultiTenantJpa;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.spi.TenantResolver;
 import org.eclipse.microprofile.config.ConfigProvider;
 
-/** Finds keys or one-time tokens that are not bound to the tenants of an application. */
+/** Finds keys that are not bound to the tenants of an application. */
 public final class TenantResolverCheck {
     private TenantResolverCheck() {}
-
-    /**
-     * Returns an error if one-time tokens ignore the resolver because of its qualifier. Binding them to its tenant would make the
-     * nodes of older releases reject them during an upgrade.
-     */
-    public static Optional<Problem> ofTokens(CdiLookup server, Collection<Operation> operations) {
-        boolean hasTokens =
-                operations.stream().anyMatch(each -> each.definition().type() == KeyType.TOKEN);
-        if (!hasTokens || !server.has(TenantResolver.class) || server.hasDefault(TenantResolver.class)) {
-            return Optional.empty();
-        }
-        return Optional.of(new Problem(
-                Message.TOKENS_WITHOUT_TENANT,
-                TenantResolver.class.getName(),
-                "one-time tokens ignore this bean because of its qualifier, so a token can be used once for each"
-                        + " tenant. Add @Default to the bean. Tokens that were issued before then get 403"));
-    }
 
     /**
      * Returns an error if JPA separates tenants, but the application has no {@link TenantResolver} to separate their keys.

@@ -96,11 +96,6 @@ public final class CdiLookup implements ServerLookup {
         return !beans.select(type, Any.Literal.INSTANCE).isUnsatisfied();
     }
 
-    /** Returns whether a bean of the given type has the default qualifier. */
-    public boolean hasDefault(Class<?> type) {
-        return !beans.select(type, Default.Literal.INSTANCE).isUnsatisfied();
-    }
-
     public BeanContainer container() {
         return container;
     }

@@ -6,8 +6,7 @@ import io.idempotent.spi.Hold;
 import io.idempotent.spi.Transition;
 
 /**
- * Removes entries from the cache in front of a database. An entry says only that a call has finished. An entry from an
- * earlier version of the library may also hold a copy of the result.
+ * Removes entries from the cache in front of a database. An entry says only that a call has finished.
  *
  * <p>Unlike a store, this interface does not check which attempt owns a record, and so can destroy the entry of another
  * attempt. It must therefore never be used on a record that exists only in the cache.

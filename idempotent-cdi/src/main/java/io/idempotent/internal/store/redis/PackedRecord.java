@@ -38,8 +38,7 @@ import io.idempotent.spi.Transition;
  * block of memory.
  *
  * <p>If Redis is a cache in front of a database, a succeeded record is only a <em>marker</em>: it has a fixed dummy
- * fingerprint and no outcome. Nodes of earlier releases, which do not know markers, see a fingerprint mismatch and
- * therefore query the database.
+ * fingerprint and no outcome. No call can match it, so the database decides on each duplicate.
  *
  * <p>The Lua scripts depend on this layout, too. Each release reads the records of the previous one. A record with an
  * unknown format version is never overwritten or deleted. For such a record, {@code acquire} reports the store as

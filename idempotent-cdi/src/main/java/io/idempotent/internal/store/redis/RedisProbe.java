@@ -59,7 +59,6 @@ public final class RedisProbe {
      */
     private static final int KEY_COUNT = 8;
 
-    private static final Pattern ADDRESS = Pattern.compile("(?:redis|valkey)s?://(?:[^\\s\"']*@)?([^\\s\"',]+)");
 
     /** Matches the end of a Redisson error message, which quotes the command that was sent and must not be logged. */
     private static final Pattern SENT = Pattern.compile("(?s)(\\.? channel:| script:| Check connection|,? command:).*");
@@ -84,10 +83,7 @@ public final class RedisProbe {
      */
     public String server() {
         try {
-            return ADDRESS.matcher(client.get().getConfig().toYAML())
-                    .results()
-                    .map(address -> address.group(1))
-                    .collect(Collectors.joining(", ", "Redis at ", ""));
+            return "Redis at " + new RedissonAddresses(client.get().getConfig()).describe();
         } catch (Exception unknown) {
             return "Redis";
         }

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.redis;
 
+import java.util.stream.Collectors;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -24,10 +25,19 @@ final class RedissonAddresses extends Config {
 
     /** Describes the first address that Redisson would reject or misread, and quotes no address. */
     Optional<String> findProblem() {
-        return Stream.of(ofSingleServer(), ofSentinel(), ofCluster(), ofReplicas(), ofMasterAndSlaves())
-                .flatMap(addresses -> addresses)
+        return addresses()
                 .flatMap(address -> address.findProblem().stream())
                 .findFirst();
+    }
+
+    /** Lists the hosts and ports, without users and passwords. */
+    String describe() {
+        return addresses().filter(Address::isValid).map(Address::hostAndPort).collect(Collectors.joining(", "));
+    }
+
+    private Stream<Address> addresses() {
+        return Stream.of(ofSingleServer(), ofSentinel(), ofCluster(), ofReplicas(), ofMasterAndSlaves())
+                .flatMap(addresses -> addresses);
     }
 
     private Stream<Address> ofSingleServer() {
@@ -94,8 +104,16 @@ final class RedissonAddresses extends Config {
             return url.startsWith("redis+uds:") || url.startsWith("valkey+uds:");
         }
 
+        private String hostAndPort() {
+            return url.substring(startOfHost());
+        }
+
+        private int startOfHost() {
+            return Math.max(url.indexOf("//") + 2, url.lastIndexOf('@') + 1);
+        }
+
         private String afterPort() {
-            int end = Math.max(url.indexOf("//") + 2, url.lastIndexOf('@') + 1);
+            int end = startOfHost();
             while (end < url.length() && "/?#".indexOf(url.charAt(end)) < 0) {
                 end++;
             }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
 import java.util.stream.Stream;
 
 import org.redisson.Redisson;
@@ -18,7 +17,7 @@ import org.redisson.client.RedisClientConfig;
  * if the client has a custom hook that it would bypass.
  */
 final class SharingCheck {
-    private static final Set<String> TESTED_MAJOR_VERSIONS = Set.of("3", "4");
+    private static final String TESTED_MAJOR_VERSION = "4";
 
     private SharingCheck() {}
 
@@ -27,7 +26,7 @@ final class SharingCheck {
     }
 
     static Optional<String> obstacle(String version, RedisClientConfig node) {
-        if (!TESTED_MAJOR_VERSIONS.contains(version.split("\\.", 2)[0])) {
+        if (!TESTED_MAJOR_VERSION.equals(version.split("\\.", 2)[0])) {
             return Optional.of("it is not tested with this version of Redisson (" + version + ")");
         }
         return Stream.of(node.getCommandMapper(), node.getNettyHook(), node.getCredentialsResolver())

@@ -2,8 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.support.platform;
 
+import io.idempotent.internal.support.settings.ServerLookup;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -21,21 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param workers runs a task that may block on a worker thread
  */
 public record CallersLoop(Executor loop, Executor workers) {
-    static final boolean HAS_VERTX = hasVertx();
-
-    /**
-     * Returns whether Vert.x 4.4.5 or later is present. Older versions lack this {@code executeBlocking} method, so
-     * their event loops are treated like any other thread.
-     */
-    private static boolean hasVertx() {
-        try {
-            Class.forName("io.vertx.core.Context", false, CallersLoop.class.getClassLoader())
-                    .getMethod("executeBlocking", Callable.class, boolean.class);
-            return true;
-        } catch (ReflectiveOperationException | LinkageError absent) {
-            return false;
-        }
-    }
+    static final boolean HAS_VERTX = ServerLookup.hasClass("io.vertx.core.Context");
 
     /** Returns the executors for the calling thread's event loop, or empty if the thread is not an event loop. */
     public static Optional<CallersLoop> current() {

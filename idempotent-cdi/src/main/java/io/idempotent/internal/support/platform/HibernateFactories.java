@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.support.platform;
 
+import io.idempotent.internal.support.settings.ServerLookup;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Map;
@@ -43,11 +44,11 @@ public final class HibernateFactories {
      */
     public static Optional<HibernateFactories> of(List<ClassLoader> modules, Function<Class<?>, List<?>> beans) {
         if (Quarkus.hasHibernate()) {
-            return Product.load("jakarta.persistence.EntityManagerFactory", modules.get(0))
+            return ServerLookup.findClass("jakarta.persistence.EntityManagerFactory", modules.get(0))
                     .map(type -> new HibernateFactories(() -> beans.apply(type)));
         }
         List<Map<?, ?>> registries = modules.stream()
-                .flatMap(module -> Product.load(MARKER, module).stream())
+                .flatMap(module -> ServerLookup.findClass(MARKER, module).stream())
                 .distinct()
                 .flatMap(marker -> readRegistry(marker.getClassLoader()).stream())
                 .toList();
@@ -131,6 +132,6 @@ public final class HibernateFactories {
     }
 
     private static boolean canLoad(ClassLoader loader, Class<?> type) {
-        return Product.load(type.getName(), loader).equals(Optional.of(type));
+        return ServerLookup.findClass(type.getName(), loader).equals(Optional.of(type));
     }
 }

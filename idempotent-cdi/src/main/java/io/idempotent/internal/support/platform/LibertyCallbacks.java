@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.support.platform;
 
+import io.idempotent.internal.support.settings.ServerLookup;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
  */
 final class LibertyCallbacks {
     private static final String FACTORY = "com.ibm.tx.jta.TransactionManagerFactory";
-    private static final Optional<Class<?>> MANAGERS = Product.load(FACTORY, LibertyCallbacks.class.getClassLoader());
+    private static final Optional<Class<?>> MANAGERS = ServerLookup.findClass(FACTORY, LibertyCallbacks.class.getClassLoader());
 
     private LibertyCallbacks() {}
 

@@ -2,9 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.support.platform;
 
+import io.idempotent.internal.support.settings.ServerLookup;
 import java.lang.reflect.Field;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -45,7 +45,7 @@ public record Product(String name, String consequence) {
      * @param names the names of classes, or of public methods in the form {@code class#method}
      */
     public void expect(ClassLoader application, String marker, List<String> names) {
-        load(marker, application)
+        ServerLookup.findClass(marker, application)
                 .ifPresent(present -> names.stream()
                         .filter(each -> !exists(each, present.getClassLoader()))
                         .findFirst()
@@ -54,7 +54,7 @@ public record Product(String name, String consequence) {
 
     private static boolean exists(String name, ClassLoader loader) {
         String[] classAndMethod = name.split("#", 2);
-        return load(classAndMethod[0], loader)
+        return ServerLookup.findClass(classAndMethod[0], loader)
                 .filter(type -> classAndMethod.length == 1 || hasMethod(type, classAndMethod[1]))
                 .isPresent();
     }
@@ -89,15 +89,6 @@ public record Product(String name, String consequence) {
                 throw notHere;
             }
             return findField(type.getSuperclass(), name);
-        }
-    }
-
-    /** Returns the class, unless it or one of its supertypes is missing. */
-    static Optional<Class<?>> load(String name, ClassLoader loader) {
-        try {
-            return Optional.of(Class.forName(name, false, loader));
-        } catch (ClassNotFoundException | LinkageError absent) {
-            return Optional.empty();
         }
     }
 }

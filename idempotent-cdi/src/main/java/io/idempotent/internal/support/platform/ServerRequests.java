@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.support.platform;
 
+import io.idempotent.internal.support.settings.ServerLookup;
 import java.security.Principal;
 import java.util.Optional;
 
@@ -15,8 +16,8 @@ import jakarta.enterprise.inject.spi.BeanContainer;
  * <p>Products: Servlet 6.0, Quarkus 3.33. Tests: {@code LoginsIT}, {@code CallerSourcesTest}.
  */
 public final class ServerRequests {
-    private static final Optional<Class<?>> SERVLET = load("jakarta.servlet.http.HttpServletRequest");
-    private static final Optional<Class<?>> QUARKUS = load("io.quarkus.vertx.http.runtime.CurrentVertxRequest");
+    private static final Optional<Class<?>> SERVLET = ServerLookup.findClass("jakarta.servlet.http.HttpServletRequest");
+    private static final Optional<Class<?>> QUARKUS = ServerLookup.findClass("io.quarkus.vertx.http.runtime.CurrentVertxRequest");
 
     private ServerRequests() {}
 
@@ -38,14 +39,6 @@ public final class ServerRequests {
             Object request = container.createInstance().select(type.get()).get();
             return Optional.ofNullable(type.get().getMethod(getter).invoke(request));
         } catch (ReflectiveOperationException | RuntimeException noRequest) {
-            return Optional.empty();
-        }
-    }
-
-    private static Optional<Class<?>> load(String name) {
-        try {
-            return Optional.of(Class.forName(name, false, ServerRequests.class.getClassLoader()));
-        } catch (ClassNotFoundException absent) {
             return Optional.empty();
         }
     }

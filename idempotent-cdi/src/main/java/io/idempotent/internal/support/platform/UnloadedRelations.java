@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.support.platform;
 
+import io.idempotent.internal.support.settings.ServerLookup;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
@@ -67,7 +68,7 @@ public final class UnloadedRelations {
     }
 
     private static boolean hasValueHolder(@Nullable ClassLoader loader) {
-        return loader != null && Product.load(VALUE_HOLDER, loader).isPresent();
+        return loader != null && ServerLookup.findClass(VALUE_HOLDER, loader).isPresent();
     }
 
     /**

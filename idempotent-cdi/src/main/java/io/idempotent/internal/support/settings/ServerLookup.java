@@ -15,11 +15,20 @@ public interface ServerLookup {
      * @return whether the class exists
      */
     static boolean hasClass(String name) {
+        return findClass(name).isPresent();
+    }
+
+    /** Returns a class that the library itself can see. */
+    static Optional<Class<?>> findClass(String name) {
+        return findClass(name, ServerLookup.class.getClassLoader());
+    }
+
+    /** Returns the class without initializing it, unless it or one of its supertypes is missing. */
+    static Optional<Class<?>> findClass(String name, ClassLoader loader) {
         try {
-            Class.forName(name, false, ServerLookup.class.getClassLoader());
-            return true;
-        } catch (ClassNotFoundException absent) {
-            return false;
+            return Optional.of(Class.forName(name, false, loader));
+        } catch (ClassNotFoundException | LinkageError absent) {
+            return Optional.empty();
         }
     }
 

@@ -49,7 +49,7 @@ public final class SettingsCheck {
 
         List<Problem> problems = new ArrayList<>(unknownNames(known));
         known.forEach(setting -> checkValue(setting).ifPresent(problems::add));
-        problems.addAll(RemovedSettings.check(configuration::value, settings));
+        problems.addAll(RemovedSettings.check(configuration::value));
         return problems;
     }
 

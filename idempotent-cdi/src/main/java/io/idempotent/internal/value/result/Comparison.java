@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.result;
 
+import io.idempotent.internal.support.settings.ServerLookup;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -49,7 +50,7 @@ public final class Comparison {
      * The class {@code JsonValue}, if it is present. JSON-P is optional, since an application with its own codec does
      * not need it.
      */
-    private static final Optional<Class<?>> JSON_VALUE = loadJsonValueClass();
+    private static final Optional<Class<?>> JSON_VALUE = ServerLookup.findClass("jakarta.json.JsonValue");
 
     /**
      * These types are compared by {@code equals}, because their fields hold caches that differ between equal objects.
@@ -93,18 +94,9 @@ public final class Comparison {
         this.isStoredAsJson = isStoredAsJson;
     }
 
-    private static Optional<Class<?>> loadJsonValueClass() {
-        try {
-            return Optional.of(Class.forName("jakarta.json.JsonValue", false, Comparison.class.getClassLoader()));
-        } catch (ClassNotFoundException absent) {
-            return Optional.empty();
-        }
-    }
-
     /**
-     * Returns a description of a minor difference between the result and its deserialized copy, such as a null that
-     * came back as an empty list. Such a copy must not be replayed to a duplicate. The call itself must still succeed,
-     * because earlier releases let calls with such a result succeed.
+     * Returns a description of a difference that {@code equals} may overlook, such as a null that came back as an
+     * empty list. Such a copy must not be replayed to a duplicate.
      */
     Optional<String> deviation() {
         return deviations.stream().findFirst();

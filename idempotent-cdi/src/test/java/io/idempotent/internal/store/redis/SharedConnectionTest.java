@@ -16,7 +16,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-import io.idempotent.internal.support.settings.Settings;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
@@ -77,7 +76,7 @@ class SharedConnectionTest {
             throws Exception {
         try (RedisBackend client = Samples.backend(Samples.settings(wire.address(), PATIENCE));
                 RedisStore store = new RedisStore(
-                        new RedisSender(client::client, Settings.Sharing.ALWAYS, opening),
+                        new RedisSender(client::client, true, opening),
                         Scripts.load("idempotent:"),
                         PATIENCE)) {
             long until = System.nanoTime() + BOUND.toNanos();
@@ -168,7 +167,7 @@ class SharedConnectionTest {
         try (RedisProcess redis = RedisProcess.started();
                 RedisBackend client = Samples.backend(Samples.settings(redis.address(), PATIENCE));
                 RedisStore store = new RedisStore(
-                        new RedisSender(client::client, Settings.Sharing.ALWAYS, opening),
+                        new RedisSender(client::client, true, opening),
                         Scripts.load("idempotent:"),
                         Duration.ofSeconds(1))) {
             // Both conditions must hold for the same call, because a failed call runs no script either.

@@ -45,7 +45,6 @@ class EverydayResultsTest {
     private static <T> T replayedNextDay(T result, Class<T> type) {
         assertThat(messages(type)).isEmpty();
         RoundTripCheck.Written written = new RoundTripCheck(JSON, type).check(result);
-        assertThat(written.deviation()).isEmpty();
         DAY.incrementAndGet();
         return type.cast(JSON.read(written.content(), type));
     }

@@ -151,7 +151,7 @@ public class PlainValuesTest {
     private static String verdict(RoundTripCheck check, Object result) {
         try {
             RoundTripCheck.Written written = check.check(result);
-            return new String(written.content(), StandardCharsets.UTF_8) + written.deviation();
+            return new String(written.content(), StandardCharsets.UTF_8);
         } catch (RuntimeException rejected) {
             return "rejected: " + rejected.getMessage();
         }

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.config;
 
+import io.idempotent.jaxrs.internal.platform.Reflection;
 import java.util.Optional;
 
 import io.idempotent.internal.bridge.ConfiguredValues;
@@ -10,23 +11,17 @@ import org.eclipse.microprofile.config.ConfigProvider;
 /** Reads {@code idempotent.suppress-checks}, also in a JAX-RS client that lacks the core jar or a configuration. */
 public final class SuppressedChecks {
     private static final String SETTING = "idempotent.suppress-checks";
+    private static final boolean HAS_CORE_JAR = Reflection.type("io.idempotent.Idempotent", SuppressedChecks.class).isPresent();
 
     private SuppressedChecks() {}
 
     /** Returns the setting's value, which is empty if nothing is suppressed. */
     public static String read() {
         try {
-            return lookUp().orElse("");
+            Optional<String> value = HAS_CORE_JAR ? ConfiguredValues.value(SETTING) : ConfigProvider.getConfig().getOptionalValue(SETTING, String.class);
+            return value.orElse("");
         } catch (RuntimeException | LinkageError noConfiguration) {
             return "";
-        }
-    }
-
-    private static Optional<String> lookUp() {
-        try {
-            return ConfiguredValues.value(SETTING);
-        } catch (NoClassDefFoundError withoutCoreJar) {
-            return ConfigProvider.getConfig().getOptionalValue(SETTING, String.class);
         }
     }
 }

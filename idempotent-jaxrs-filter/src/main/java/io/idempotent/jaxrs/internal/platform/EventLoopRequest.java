@@ -24,8 +24,6 @@ public final class EventLoopRequest {
 
     static final String NON_BLOCKING = HANDLERS + "NonBlockingHandler";
     static final String FORM_PARSER = HANDLERS + "FormBodyHandler";
-    static final List<String> CANCELLING =
-            List.of(HANDLERS + "UniResponseHandler", HANDLERS + "CompletionStageResponseHandler");
 
     private EventLoopRequest() {}
 
@@ -43,12 +41,6 @@ public final class EventLoopRequest {
         Class<?> marker = featureContext.getClass();
         new ProductNames("Quarkus", "an asynchronous idempotent method may not get its request's body")
                 .expect(marker.getClassLoader(), marker.getName(), List.of(NON_BLOCKING, FORM_PARSER));
-        List<String> switches =
-                CANCELLING.stream().map(handler -> handler + "#setCancellable").toList();
-        new ProductNames(
-                        "Quarkus",
-                        "a client that disconnects can cancel an asynchronous idempotent method, and its retry runs it again")
-                .expect(marker.getClassLoader(), marker.getName(), switches);
     }
 
     public static boolean isOnEventLoop(ContainerRequestContext request) {
@@ -86,15 +78,5 @@ public final class EventLoopRequest {
         if (DirectWriters.areUsedBy(request)) {
             new QuarkusRequest(request).outliveClient();
         }
-    }
-
-    /**
-     * Stops a Quarkus handler from cancelling the method's asynchronous result when the client disconnects. It does
-     * nothing on older versions of Quarkus, such as 3.17.4, which have no such switch; {@link #checkNames} warns
-     * of that.
-     */
-    static void disableCancellation(Object handler) {
-        Reflection.method(handler.getClass(), List.of("setCancellable"), boolean.class)
-                .ifPresent(setter -> Reflection.invoke(setter, handler, false));
     }
 }

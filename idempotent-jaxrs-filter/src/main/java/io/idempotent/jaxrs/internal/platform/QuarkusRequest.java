@@ -2,6 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.platform;
 
+import org.jboss.resteasy.reactive.server.spi.AbstractCancellableServerRestHandler;
+import org.jboss.resteasy.reactive.server.handlers.CompletionStageResponseHandler;
+import org.jboss.resteasy.reactive.server.handlers.UniResponseHandler;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -68,7 +71,11 @@ final class QuarkusRequest {
         context.serverRequest().unwrap(HttpServerResponse.class).closeHandler(null);
         // Keep Quarkus from cancelling the method's asynchronous result when the client disconnects. Other resource
         // methods are not affected, because each method has its own instances of these handlers.
-        EventLoopRequest.CANCELLING.forEach(name -> handler(name).ifPresent(EventLoopRequest::disableCancellation));
+        for (ServerRestHandler handler : context.getHandlers()) {
+            if (handler instanceof UniResponseHandler || handler instanceof CompletionStageResponseHandler) {
+                ((AbstractCancellableServerRestHandler) handler).setCancellable(false);
+            }
+        }
     }
 
     /**

@@ -10,20 +10,11 @@ import java.util.Optional;
  */
 @Workaround(product = "Quarkus, and Helidon", versions = "3.33, and 4.2", test = "ServerSuite#lateForm")
 public final class Servlets {
-    private static final boolean IS_PRESENT = isPresent();
+    private static final boolean IS_PRESENT = Reflection.type("jakarta.servlet.http.HttpServletRequest", Servlets.class).isPresent();
 
     private Servlets() {}
 
     public static Optional<ServletBody> currentBody() {
         return IS_PRESENT ? ServletBody.current() : Optional.empty();
-    }
-
-    private static boolean isPresent() {
-        try {
-            Class.forName("jakarta.servlet.http.HttpServletRequest", false, Servlets.class.getClassLoader());
-            return true;
-        } catch (ClassNotFoundException none) {
-            return false;
-        }
     }
 }

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.version;
 
+import io.idempotent.jaxrs.internal.platform.Reflection;
 import java.util.Optional;
 
 import jakarta.enterprise.inject.build.compatible.spi.BuildCompatibleExtension;
@@ -29,19 +30,6 @@ public class VersionCheck implements BuildCompatibleExtension {
 
     /** Returns empty if there is no core jar, which a REST client does not need. */
     private static Optional<String> coreVersion() {
-        if (!hasClass("io.idempotent.Idempotent")) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                hasClass("io.idempotent.internal.bridge.JarVersion") ? JarVersion.ofCoreJar() : "1.2.0 or older");
-    }
-
-    private static boolean hasClass(String name) {
-        try {
-            Class.forName(name, false, VersionCheck.class.getClassLoader());
-            return true;
-        } catch (ClassNotFoundException absent) {
-            return false;
-        }
+        return Reflection.type("io.idempotent.Idempotent", VersionCheck.class).map(_ -> JarVersion.ofCoreJar());
     }
 }

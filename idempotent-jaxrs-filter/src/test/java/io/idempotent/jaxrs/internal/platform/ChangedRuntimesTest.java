@@ -74,8 +74,6 @@ class ChangedRuntimesTest {
                 %1$s: class Context {}
                 %1$s.handlers: class NonBlockingHandler {}
                 %1$s.handlers: class FormBodyHandler {}
-                %1$s.handlers: class UniResponseHandler { public void setCancellable(boolean on) {} }
-                %1$s.handlers: class CompletionStageResponseHandler { public void setCancellable(boolean on) {} }
                 """.formatted(QUARKUS));
     }
 
@@ -89,9 +87,6 @@ class ChangedRuntimesTest {
     @CsvSource({
         "ASYNCHRONOUS_METHOD, NonBlockingHandler",
         "ASYNCHRONOUS_METHOD, FormBodyHandler",
-        "ASYNCHRONOUS_METHOD, UniResponseHandler",
-        "ASYNCHRONOUS_METHOD, CompletionStageResponseHandler",
-        "ASYNCHRONOUS_METHOD, setCancellable",
         "VIEWS, ObjectWriterInjector",
         "ANNOTATIONS, getEntityAnnotations",
         "ENTITY_TYPE, getEntityType"
