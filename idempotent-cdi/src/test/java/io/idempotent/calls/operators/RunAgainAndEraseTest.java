@@ -258,10 +258,7 @@ class RunAgainAndEraseTest {
         awaitRedis();
 
         assertThat(mail.claimed(address)).isNotEqualTo(first);
-        assertThat(records.runAgain(find("claimed").id(), "olga", "leaves only the other result"))
-                .isTrue();
-        assertThat(inRedis()).contains(address);
-        assertThat(records.erase(find("welcome").id(), "olga", "request 17")).isTrue();
+        assertThatThrownBy(() -> mail.welcome(address)).hasFieldOrPropertyWithValue("refusal", Refusal.ANSWER_GONE);
         assertThat(inRedis()).doesNotContain(address);
     }
 }

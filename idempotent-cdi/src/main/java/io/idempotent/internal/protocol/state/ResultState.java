@@ -49,13 +49,12 @@ public sealed interface ResultState {
 
     /** Returns the outcome that was last serialized or written to the record, whether or not it has been committed. */
     default Optional<StoreEntry> latest() {
-        if (this instanceof Written written) {
-            return Optional.of(written.entry());
-        }
-        if (this instanceof Serialized serialized) {
-            return Optional.of(serialized.entry());
-        }
-        return this instanceof Accepted accepted ? accepted.written() : Optional.empty();
+        return switch (this) {
+            case Written(StoreEntry entry) -> Optional.of(entry);
+            case Serialized(StoreEntry entry) -> Optional.of(entry);
+            case Accepted accepted -> accepted.written();
+            case None _, Vetoed _, Unstorable _ -> Optional.empty();
+        };
     }
 
     /**

@@ -382,7 +382,7 @@ class SharedConnection extends ByteToMessageDecoder {
     }
 
     private List<PendingStep> nextSteps() {
-        long batchSize = Math.min(MAX_BATCH, Math.max(MIN_BATCH, (taken.get() - replied.get()) / PARTS));
+        long batchSize = Math.clamp((taken.get() - replied.get()) / PARTS, MIN_BATCH, MAX_BATCH);
         List<PendingStep> first = new ArrayList<>();
         for (PendingStep waiting : unsent) {
             if (first.size() == batchSize) {

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.support.platform;
 
+import io.idempotent.internal.support.types.InstanceFields;
 import io.idempotent.internal.support.settings.ServerLookup;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -179,9 +180,9 @@ public final class UnloadedRelations {
 
     /** Of a JPA provider's own fields, only those are followed in which a collection has its loaded elements. */
     private static List<Field> findDataFields(Class<?> type) {
-        return DeclaredTypes.fieldsBelowJdk(type)
+        return InstanceFields.of(type)
                 .filter(field ->
-                        !Modifier.isStatic(field.getModifiers()) && !Modifier.isTransient(field.getModifiers()))
+                        !Modifier.isTransient(field.getModifiers()))
                 .filter(field -> !field.getType().isPrimitive() && !Weaving.isWoven(field))
                 .filter(field -> !Weaving.isOfProvider(field) || field.getName().equals("delegate"))
                 .filter(Field::trySetAccessible)
@@ -190,11 +191,11 @@ public final class UnloadedRelations {
 
     /** A lazy collection has a value holder, and a woven entity has one for each lazy relation to a single entity. */
     private static List<Field> findHolderFields(Class<?> type) {
-        return DeclaredTypes.fieldsBelowJdk(type)
+        return InstanceFields.of(type)
                 .filter(field -> field.getType().getName().startsWith("org.eclipse.persistence."))
                 .filter(field -> DeclaredTypes.hierarchy(field.getType()).stream()
                         .anyMatch(each -> each.getName().equals(VALUE_HOLDER)))
-                .filter(field -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible())
+                .filter(Field::trySetAccessible)
                 .toList();
     }
 

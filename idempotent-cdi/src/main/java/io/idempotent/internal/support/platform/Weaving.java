@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.support.platform;
 
+import io.idempotent.internal.support.types.InstanceFields;
+import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -27,6 +29,11 @@ public final class Weaving {
                         "Hibernate",
                         "lazy proxies are not recognized, and those of different entities can look equal in a key or payload")
                 .expect(application, HibernateFactories.MARKER, List.of(LAZY_PROXY));
+    }
+
+    /** Returns whether the field holds state of each object, and stands in the application's own source. */
+    public static boolean isOwnField(Field field) {
+        return InstanceFields.includes(field) && !isWoven(field);
     }
 
     /** Returns whether the field or method was added by a compiler or a bytecode tool. */

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.key;
 
+import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
@@ -149,14 +150,10 @@ final class PayloadClasses {
         if (isDelegate(field)) {
             return properties.read(owner, name);
         }
-        try {
-            if (properties.names().contains(name)) {
+if (properties.names().contains(name)) {
                 load(owner, name, properties);
             }
-            return field.get(owner);
-        } catch (IllegalAccessException closed) {
-            throw new IllegalStateException("A field cannot be read", closed);
-        }
+ return InstanceFields.read(field, owner);
     }
 
     /**
@@ -191,7 +188,7 @@ final class PayloadClasses {
         }
         List<Field> all = classes.stream()
                 .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
-                .filter(field -> !Modifier.isStatic(field.getModifiers()) && !Weaving.isWoven(field))
+                .filter(Weaving::isOwnField)
                 .toList();
         Map<String, Field> state = new TreeMap<>();
         for (Field field : all) {

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.key;
 
+import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
@@ -48,7 +49,7 @@ final class ValueObjects {
             }
             wrappers.accept(new Typed(inner, type));
             type = DeclaredTypes.resolved(field.get().getGenericType(), type);
-            inner = CanonicalForms.bare(read(field.get(), inner));
+            inner = CanonicalForms.bare(InstanceFields.read(field.get(), inner));
         }
         return new Typed(inner, type);
     }
@@ -102,20 +103,12 @@ final class ValueObjects {
         return inner;
     }
 
-    private static @Nullable Object read(Field field, Object wrapper) {
-        try {
-            return field.get(wrapper);
-        } catch (IllegalAccessException closed) {
-            throw new IllegalStateException("A value object cannot be read", closed);
-        }
-    }
-
     private static Optional<Field> findOnlyField(Class<?> type) {
         if (!mayWrap(type)) {
             return Optional.empty();
         }
         List<Field> state = DeclaredTypes.fieldsWithInherited(type)
-                .filter(field -> !Modifier.isStatic(field.getModifiers()) && !Weaving.isWoven(field))
+                .filter(Weaving::isOwnField)
                 .toList();
         // A class whose only field is a generated id is not a value object, because all entities that are not persisted
         // yet have the same id.

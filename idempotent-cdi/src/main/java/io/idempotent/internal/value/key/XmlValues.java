@@ -2,7 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.key;
 
-import java.lang.reflect.Modifier;
+import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.util.HashMap;
@@ -118,7 +118,7 @@ final class XmlValues {
 
     private static boolean hasOnlyFieldsOfElement(Class<?> type) {
         return DeclaredTypes.fieldsWithInherited(type)
-                .filter(field -> !Modifier.isStatic(field.getModifiers()))
+                .filter(InstanceFields::includes)
                 .map(field -> field.getDeclaringClass().getName())
                 .distinct()
                 .toList()

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.result;
 
+import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -14,7 +15,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 import io.idempotent.internal.support.platform.Weaving;
-import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.support.types.Kotlin;
 import io.idempotent.internal.support.types.PerClass;
 import org.jspecify.annotations.Nullable;
@@ -39,9 +39,7 @@ final class Accessors {
                     && method.trySetAccessible())
             .toList());
 
-    private static final PerClass<List<Field>> ASSIGNABLE = new PerClass<>(type -> DeclaredTypes.fieldsBelowJdk(type)
-            .filter(field ->
-                    (field.getModifiers() & (Modifier.STATIC | Modifier.FINAL)) == 0 && field.trySetAccessible())
+    private static final PerClass<List<Field>> ASSIGNABLE = new PerClass<>(type -> InstanceFields.of(type).filter(field -> !Modifier.isFinal(field.getModifiers()) && field.trySetAccessible())
             .toList());
 
     private Accessors() {}
@@ -95,7 +93,7 @@ final class Accessors {
     static @Nullable Object peek(Method accessor, Object owner) throws ReflectiveOperationException {
         Map<Field, @Nullable Object> before = new HashMap<>();
         if (!ResultFields.isEntity(owner)) {
-            ASSIGNABLE.get(owner.getClass()).forEach(field -> before.put(field, ResultFields.value(field, owner)));
+            ASSIGNABLE.get(owner.getClass()).forEach(field -> before.put(field, InstanceFields.read(field, owner)));
         }
         try {
             return accessor.invoke(owner);
@@ -119,7 +117,7 @@ final class Accessors {
 
     @SuppressWarnings("ReferenceEquality") // A field that holds an equal instance has still changed.
     private static boolean isAssigned(Field field, Object owner, @Nullable Object before) {
-        Object now = ResultFields.value(field, owner);
+        Object now = InstanceFields.read(field, owner);
         return field.getType().isPrimitive() ? !Objects.equals(before, now) : before != now;
     }
 }

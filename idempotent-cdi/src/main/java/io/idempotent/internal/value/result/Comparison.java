@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.result;
 
+import io.idempotent.internal.support.types.InstanceFields;
 import io.idempotent.internal.support.settings.ServerLookup;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -37,7 +38,6 @@ import org.jspecify.annotations.Nullable;
 
 import static io.idempotent.internal.value.result.ResultFields.place;
 import static io.idempotent.internal.value.result.ResultFields.state;
-import static io.idempotent.internal.value.result.ResultFields.value;
 
 /**
  * Compares a result with its deserialized copy, field by field and regardless of {@code equals}. Collections and maps
@@ -341,7 +341,7 @@ public final class Comparison {
             }
         }
         for (Field field : ResultFields.cachesOf(type)) {
-            if (difference == null && value(field, first) != null) {
+            if (difference == null && InstanceFields.read(field, first) != null) {
                 difference = at(
                         place(field, first),
                         Kotlin.isLazy(field) ? compareLazy(field, first, again) : compareDropped(field, first, again));
@@ -373,8 +373,8 @@ public final class Comparison {
         try {
             Method isInitialized = field.getType().getMethod("isInitialized");
             Method getValue = field.getType().getMethod("getValue");
-            return Boolean.TRUE.equals(isInitialized.invoke(value(field, first)))
-                    ? compareValues(getValue.invoke(value(field, first)), getValue.invoke(value(field, again)))
+            return Boolean.TRUE.equals(isInitialized.invoke(InstanceFields.read(field, first)))
+                    ? compareValues(getValue.invoke(InstanceFields.read(field, first)), getValue.invoke(InstanceFields.read(field, again)))
                     : null;
         } catch (ReflectiveOperationException failure) {
             return " cannot be computed again";
@@ -386,11 +386,11 @@ public final class Comparison {
      * return the field, and is harmless only if it computes the same value again for the copy.
      */
     private @Nullable String compareDropped(Field field, Object first, Object again) {
-        Object value = value(field, first);
+        Object value = InstanceFields.read(field, first);
         List<Method> readers = Accessors.others(first.getClass()).stream()
                 .filter(method -> method.getReturnType().isAssignableFrom(field.getType()))
                 .toList();
-        if (readers.isEmpty() || Objects.equals(value, value(field, again))) {
+        if (readers.isEmpty() || Objects.equals(value, InstanceFields.read(field, again))) {
             return null;
         }
         for (Method reader : readers) {
@@ -407,7 +407,7 @@ public final class Comparison {
     private static @Nullable Object readVisible(Field field, Object owner) {
         Optional<Method> getter = findGetter(field).filter(Method::trySetAccessible);
         return getter.isEmpty() || Modifier.isPublic(field.getModifiers())
-                ? value(field, owner)
+                ? InstanceFields.read(field, owner)
                 : Accessors.peekOrNull(getter.get(), owner);
     }
 
@@ -415,14 +415,14 @@ public final class Comparison {
         if (Modifier.isTransient(field.getModifiers())) {
             // Call the accessor first, because a transient field may be a cache that its accessor fills.
             findGetter(field).ifPresent(getter -> List.of(first, again).forEach(owner -> read(getter, owner)));
-            if (value(field, first) != null && !Modifier.isPublic(field.getModifiers())) {
+            if (InstanceFields.read(field, first) != null && !Modifier.isPublic(field.getModifiers())) {
                 Accessors.namedAfter(field, again.getClass()).stream()
                         .filter(accessor -> !Accessors.isGetter(accessor))
                         .forEach(accessor -> read(accessor, again));
             }
         }
-        Object value = value(field, first);
-        Object copy = value(field, again);
+        Object value = InstanceFields.read(field, first);
+        Object copy = InstanceFields.read(field, again);
         // Accept a field that is null in the original result, but an empty collection, map or Optional in the
         // deserialized copy. That is no difference to callers if the getter returns an empty value for null anyway.
         if (value == null
@@ -483,19 +483,19 @@ public final class Comparison {
     private static boolean isIgnored(Field field, Object owner) {
         return field.getDeclaringClass() != owner.getClass()
                 && IGNORED.get(owner.getClass()).contains(field.getName())
-                && value(field, owner) != null;
+                && InstanceFields.read(field, owner) != null;
     }
 
     /** Returns whether a field of the first object is null or zero, while the other object has a value there. */
     public static boolean lacks(Object object, Object other) {
         return Arrays.stream(state(object))
                 .filter(field -> hasDefaultValue(field, object))
-                .anyMatch(field -> new Comparison().compareValues(value(field, object), value(field, other)) != null);
+                .anyMatch(field -> new Comparison().compareValues(InstanceFields.read(field, object), InstanceFields.read(field, other)) != null);
     }
 
     /** Returns whether the field is null, zero or false, as an element of a new array is. */
     private static boolean hasDefaultValue(Field field, Object object) {
-        return Objects.equals(value(field, object), Array.get(Array.newInstance(field.getType(), 1), 0));
+        return Objects.equals(InstanceFields.read(field, object), Array.get(Array.newInstance(field.getType(), 1), 0));
     }
 
     /**

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.result;
 
+import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -214,7 +215,7 @@ final class Constants {
     private boolean haveEqualFields(Object constant, Object value) {
         return Arrays.stream(ResultFields.stateOf(type))
                 .allMatch(
-                        field -> Objects.equals(ResultFields.value(field, constant), ResultFields.value(field, value)));
+                        field -> Objects.equals(InstanceFields.read(field, constant), InstanceFields.read(field, value)));
     }
 
     private static boolean isImmutable(Field field) {

@@ -3,7 +3,6 @@
 package io.idempotent.internal.value.result;
 
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -61,7 +60,7 @@ final class ContainedClasses {
                 return finding;
             }
             DeclaredTypes.fields(each).stream()
-                    .filter(field -> !Modifier.isStatic(field.getModifiers()) && !Weaving.isWoven(field))
+                    .filter(Weaving::isOwnField)
                     .filter(isFollowed)
                     .forEach(field -> inside.add(DeclaredTypes.resolved(field.getGenericType(), type)));
             if (each == raw && raw.isSealed()) {

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.result;
 
+import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -34,7 +35,7 @@ final class InitializedFields {
      */
     static boolean areIn(Object owner) {
         return OF.get(owner.getClass()).stream()
-                .map(field -> ResultFields.value(field, owner))
+                .map(field -> InstanceFields.read(field, owner))
                 .anyMatch(value -> value != null && !Comparison.isEmpty(value));
     }
 
@@ -45,7 +46,7 @@ final class InitializedFields {
     static Optional<Field> lostTime(Object created) {
         Class<?> type = created.getClass();
         return Arrays.stream(ResultFields.state(created))
-                .filter(field -> isTime(field) && ResultFields.value(field, created) != null)
+                .filter(field -> isTime(field) && InstanceFields.read(field, created) != null)
                 .filter(field -> isLostInReplay(field, type))
                 .findFirst();
     }

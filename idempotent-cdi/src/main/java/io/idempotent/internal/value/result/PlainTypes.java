@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.result;
 
+import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.annotation.Annotation;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.AnnotatedElement;
@@ -163,8 +164,7 @@ final class PlainTypes {
         if (constructor.isEmpty()) {
             return Optional.empty();
         }
-        List<Field> fields = new ArrayList<>(DeclaredTypes.fieldsBelowJdk(raw)
-                .filter(field -> !Modifier.isStatic(field.getModifiers()))
+        List<Field> fields = new ArrayList<>(InstanceFields.of(raw)
                 .toList());
         if (!raw.isRecord()) {
             fields.sort(ORDER_OF_JSONB);

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.result;
 
+import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
@@ -234,7 +235,7 @@ sealed interface PlainValue {
                 isSame = properties
                         .get(index)
                         .place()
-                        .isSame(ResultFields.value(field, original), ResultFields.value(field, copy));
+                        .isSame(InstanceFields.read(field, original), InstanceFields.read(field, copy));
             }
             return isSame;
         }

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.result;
 
+import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Array;
@@ -169,7 +170,7 @@ final class ResultClasses {
         for (Map.Entry<Field, @Nullable Object> value : values.entrySet()) {
             // Leave a field alone if the constructor has already given it an equal value. That value may be an
             // unmodifiable copy, which should not be replaced.
-            if (!new Comparison().isEqual(value.getValue(), ResultFields.value(value.getKey(), built))) {
+            if (!new Comparison().isEqual(value.getValue(), InstanceFields.read(value.getKey(), built))) {
                 clearMisplaced(built, value.getValue(), values);
                 value.getKey().set(built, value.getValue());
             }
@@ -186,7 +187,7 @@ final class ResultClasses {
         for (Field other : ResultFields.stateOf(built.getClass())) {
             if (!stored.containsKey(other)
                     && !other.getType().isPrimitive()
-                    && new Comparison().isEqual(value, ResultFields.value(other, built))) {
+                    && new Comparison().isEqual(value, InstanceFields.read(other, built))) {
                 other.set(built, null);
             }
         }

@@ -14,7 +14,6 @@ import io.idempotent.internal.support.types.JdkClasses;
 import io.idempotent.internal.support.types.Kotlin;
 import io.idempotent.internal.support.types.PerClass;
 import io.idempotent.internal.support.types.Transients;
-import org.jspecify.annotations.Nullable;
 
 /** Finds and reads the fields that make up the state of the objects in a result. Thread-safe. */
 final class ResultFields {
@@ -42,14 +41,6 @@ final class ResultFields {
     /** Returns the fields of a class that are meant to be computed again instead of stored. */
     static List<Field> cachesOf(Class<?> type) {
         return CACHES.get(type);
-    }
-
-    static @Nullable Object value(Field field, Object owner) {
-        try {
-            return field.get(owner);
-        } catch (IllegalAccessException closed) {
-            throw new IllegalStateException(closed);
-        }
     }
 
     /** Names a field and its object's class in a message. */

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.result;
 
+import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
@@ -137,7 +138,7 @@ final class SetPartners {
         if (Comparison.isComparedByFields(value)) {
             for (Field field : ResultFields.state(value)) {
                 if (!Modifier.isTransient(field.getModifiers())) {
-                    values.add(ResultFields.value(field, value));
+                    values.add(InstanceFields.read(field, value));
                 }
             }
         }

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.result;
 
+import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -70,7 +71,7 @@ public final class StoredFields {
             boolean isComputedFrom = found == Reach.COMPUTED_FROM;
             boolean isWholeValue = isComputedFrom && isValueOf(owner.getClass(), field, its);
             if (found.compareTo(reach) <= 0 || isWholeValue) {
-                Object value = ResultFields.value(field, owner);
+                Object value = InstanceFields.read(field, owner);
                 stored.put(field, value);
                 if (isComputedFrom && (isWholeValue ? value instanceof String : value != null)) {
                     computedFrom.add(ResultFields.place(field, owner));
@@ -106,7 +107,7 @@ public final class StoredFields {
             boolean isObserved = readers.areOwn() || (hasTypeOf(field, method) && Accessors.isCallable(method, type));
             if (isObserved) {
                 Object shown = readers.areOwn() ? returned.get(method) : Accessors.peekOrNull(method, owner);
-                if (reveals(shown, ResultFields.value(field, owner))) {
+                if (reveals(shown, InstanceFields.read(field, owner))) {
                     return Reach.RETURNED;
                 }
             }

@@ -34,10 +34,7 @@ public abstract class LazyDatabase {
     private final IdempotencyStore store =
             new DeferredStore(() -> openOrReject().durable());
 
-    /**
-     * Lets only one thread open the database. {@code synchronized} is not used, because the lock is held during JDBC
-     * calls, which would pin virtual threads.
-     */
+    /** Lets only one thread open the database. Unlike {@code synchronized}, it gives the other threads a timeout. */
     private final ReentrantLock lock = new ReentrantLock();
 
     private volatile @Nullable OpenDatabase opened;

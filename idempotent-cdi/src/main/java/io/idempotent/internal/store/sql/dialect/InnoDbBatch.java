@@ -156,19 +156,21 @@ abstract class InnoDbBatch {
     }
 
     private Acquisition finishClaim(Claim claim) throws SQLException {
-        Status status = known.get(digest(claim));
-        if (status instanceof Status.Inserted row) {
-            ClaimedRow.remember(session, claim, row.id(), begin);
-            return new Acquisition.Acquired(claim.reservation().hold(), false);
-        }
-        StandardClaim single = dialect.newClaim(session, claim);
-        if (status instanceof Status.Found found) {
-            claim.onRowFound().run();
-            return found.row().canBeTakenOver()
-                    ? single.runAfter(StandardClaim.Insert.SKIPPED)
-                    : found.row().replyTo(claim.reservation());
-        }
-        return status instanceof Status.Locked ? single.runAfter(StandardClaim.Insert.LOCKED) : single.run();
+        return switch (known.get(digest(claim))) {
+            case Status.Inserted(long id) -> {
+                ClaimedRow.remember(session, claim, id, begin);
+                yield new Acquisition.Acquired(claim.reservation().hold(), false);
+            }
+            case Status.Found(Row row) -> {
+                claim.onRowFound().run();
+                yield row.canBeTakenOver()
+                        ? dialect.newClaim(session, claim).runAfter(StandardClaim.Insert.SKIPPED)
+                        : row.replyTo(claim.reservation());
+            }
+            case Status.Locked _ -> dialect.newClaim(session, claim).runAfter(StandardClaim.Insert.LOCKED);
+            case Status.Undecided _ -> dialect.newClaim(session, claim).run();
+            case null -> dialect.newClaim(session, claim).run();
+        };
     }
 
     static Map<Digest, Status> undecided(List<Claim> claims) {
