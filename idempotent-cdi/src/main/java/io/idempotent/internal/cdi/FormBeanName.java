@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
+import io.idempotent.internal.cdi.check.Modules;
 import java.lang.annotation.Annotation;
 import java.lang.annotation.AnnotationFormatError;
 import java.lang.reflect.AnnotatedElement;
@@ -31,7 +32,6 @@ import jakarta.enterprise.lang.model.declarations.ClassInfo;
 import jakarta.inject.Named;
 
 import io.idempotent.IdempotentForm;
-import io.idempotent.internal.cdi.check.BeanClassCheck;
 import io.idempotent.internal.support.platform.Quarkus;
 
 /**
@@ -99,7 +99,7 @@ public class FormBeanName implements Extension {
         @Enhancement(types = Object.class, withSubtypes = true)
         @Priority(1)
         public void recordDeclaration(ClassInfo type) {
-            BeanClassCheck.load(type.name())
+            Modules.load(type.name())
                     .filter(AtBuildTime::declaresTheName)
                     .ifPresent(declaringClasses::add);
         }

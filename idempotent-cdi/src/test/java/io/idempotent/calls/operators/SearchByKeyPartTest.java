@@ -17,7 +17,7 @@ import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyPart;
 import io.idempotent.internal.bridge.Bridge;
-import io.idempotent.internal.bridge.ConsoleData;
+import io.idempotent.internal.monitoring.ConsoleData;
 import io.idempotent.internal.bridge.RecordDetails;
 import io.idempotent.internal.bridge.SearchResult;
 import io.idempotent.spi.PrincipalResolver;
@@ -269,10 +269,10 @@ class SearchByKeyPartTest {
         assertThatIllegalStateException().isThrownBy(() -> shop.cancel("SO-7"));
         shop.place("SO-8");
         RecordDetails placed = console.findByKeyPart("SO-8", 1).calls().get(0);
-        assertThat(console.readDetails(placed.record().id())).hasValue(placed);
+        assertThat(console.records().readDetails(placed.record().id())).hasValue(placed);
         application.bean(IdempotencyRecords.class).runAgain(placed.record().id(), "olga", "a bug");
 
-        assertThat(console.readDetails(placed.record().id())).isEmpty();
+        assertThat(console.records().readDetails(placed.record().id())).isEmpty();
         assertThat(console.findByKeyPart("SO-7", 1).calls())
                 .extracting(RecordDetails::hasFailed)
                 .containsExactly(true);

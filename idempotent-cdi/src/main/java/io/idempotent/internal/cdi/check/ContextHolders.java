@@ -25,7 +25,7 @@ final class ContextHolders {
      * as {@code Instance<IdempotencyContext>}.
      */
     static boolean holdsContext(String beanClass) {
-        return BeanClassCheck.load(beanClass).stream()
+        return Modules.load(beanClass).stream()
                 .filter(type -> !RetainedBeans.class.isAssignableFrom(type))
                 .flatMap(type -> DeclaredTypes.superclasses(type).stream())
                 .anyMatch(ContextHolders::declaresContext);

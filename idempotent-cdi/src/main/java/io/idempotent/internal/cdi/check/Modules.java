@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi.check;
 
+import io.idempotent.internal.support.settings.ServerLookup;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -20,7 +21,7 @@ public final class Modules {
      * if possible, and otherwise the class's own loader.
      */
     public static <T> T seeing(Class<?> type, Supplier<T> work) {
-        return BeanClassCheck.load(type.getName()).equals(Optional.of(type))
+        return load(type.getName()).equals(Optional.of(type))
                 ? work.get()
                 : in(type.getClassLoader(), work);
     }
@@ -37,12 +38,13 @@ public final class Modules {
         }
     }
 
+    /** Returns a class that the thread's context class loader can see. */
+    public static Optional<Class<?>> load(String className) {
+        return load(className, Thread.currentThread().getContextClassLoader());
+    }
+
     static Optional<Class<?>> load(String className, @Nullable ClassLoader module) {
-        try {
-            return Optional.of(Class.forName(className, false, module));
-        } catch (ClassNotFoundException | LinkageError absent) {
-            return Optional.empty();
-        }
+        return ServerLookup.findClass(className, module);
     }
 
     /**

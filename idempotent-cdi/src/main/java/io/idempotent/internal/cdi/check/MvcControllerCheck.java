@@ -19,7 +19,7 @@ final class MvcControllerCheck {
 
     private MvcControllerCheck() {}
 
-    static void warn(BeanMethod method, Definition definition, DefinitionCheck check) {
+    static void warn(BeanMethod method, Definition definition, ProblemReport check) {
         check.warnIf(
                 isController(method)
                         && !method.returnsResponse()

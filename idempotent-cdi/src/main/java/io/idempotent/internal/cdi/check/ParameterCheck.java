@@ -20,7 +20,7 @@ final class ParameterCheck {
 
     private ParameterCheck() {}
 
-    static void check(BeanMethod method, Definition definition, KeyTemplate keys, DefinitionCheck check) {
+    static void check(BeanMethod method, Definition definition, KeyTemplate keys, ProblemReport check) {
         if (definition.hasPeriod() || definition.whenSucceeded() != WhenSucceeded.REPLAY) {
             return;
         }
@@ -36,7 +36,7 @@ final class ParameterCheck {
         }
     }
 
-    private static void requirePayload(BeanMethod method, List<Integer> unread, DefinitionCheck check) {
+    private static void requirePayload(BeanMethod method, List<Integer> unread, ProblemReport check) {
         Parameter[] parameters = method.method().getParameters();
         String expressions = unread.stream()
                 .map(index -> "\"#{" + parameters[index].getName() + "}\"")
@@ -65,7 +65,7 @@ final class ParameterCheck {
      * This is a guess, even at run time: the library cannot see whether the caller reads an id that the method has
      * assigned. An entity whose id the key or the payload reads is already stored.
      */
-    private static void warnOfGeneratedIds(BeanMethod method, KeyTemplate keys, DefinitionCheck check) {
+    private static void warnOfGeneratedIds(BeanMethod method, KeyTemplate keys, ProblemReport check) {
         List<Class<?>> types = method.parameterTypes().toList();
         List<Integer> entities = MethodParameters.withData(method).stream()
                 .filter(index -> hasGeneratedId(types.get(index)) && !keys.readsGeneratedId(index, types.get(index)))

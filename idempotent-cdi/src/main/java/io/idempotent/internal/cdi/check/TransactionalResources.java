@@ -90,7 +90,7 @@ public class TransactionalResources implements Extension {
          */
         @Enhancement(types = Object.class, withSubtypes = true)
         public void bind(ClassConfig config) {
-            BeanClassCheck.load(config.info().name()).ifPresent(type -> bindBesideTransactional(config, type));
+            Modules.load(config.info().name()).ifPresent(type -> bindBesideTransactional(config, type));
         }
 
         /**

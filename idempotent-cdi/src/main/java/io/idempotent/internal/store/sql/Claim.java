@@ -19,7 +19,7 @@ import io.idempotent.spi.Reservation;
  * @param reservation the key, and the attempt that asks for it
  * @param presumed the outcome that the row is inserted with; it stands if the transaction commits before the call's
  *     real outcome is written
- * @param readsFirst whether the key's row is read before the insert is tried; see {@link Dialect#readsFirst}
+ * @param readsFirst whether the key's row is read before the insert is tried; see {@link ClaimDialect#readsFirst}
  * @param recurs whether the key belongs to a periodic job, so that another transaction that changes its row counts as
  *     another run of the job
  * @param released an attempt that is known to have released the key, although the transaction's snapshot may still show

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.idempotent.internal.protocol.store.ChildKeyUse;
-import io.idempotent.internal.store.sql.Dialect.Fault;
+import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
@@ -106,7 +106,7 @@ final class ReservationWriter {
     private Map<Owner, Insertion> insertGroup(Session session, List<ReservationWriter> group) throws SQLException {
         Map<String, Parameters> rows = new TreeMap<>();
         group.forEach(call -> rows.putIfAbsent(call.reservation.digest().value().hex(), call.newRow()));
-        Dialect.GroupInsert statement = database.dialect().groupInsert().orElseThrow();
+        ClaimDialect.GroupInsert statement = database.dialect().groupInsert().orElseThrow();
         group.forEach(call -> call.connectedAt = System.nanoTime());
         Map<Owner, Insertion> inserted = statement.run(session, List.copyOf(rows.values())).stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));

@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-import io.idempotent.internal.store.sql.Dialect.Fault;
+import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Renewal;
 
@@ -80,7 +80,7 @@ final class SqlRenewal {
     /**
      * Renews one batch and returns one reply per renewal, in the same order. No two renewals may have the same owner.
      */
-    private static List<Renewal.Answer> renew(Dialect dialect, Session session, List<Renewal> renewals)
+    private static List<Renewal.Answer> renew(ClaimDialect dialect, Session session, List<Renewal> renewals)
             throws SQLException {
         Map<Owner, Renewal.Answer> replies = dialect.renew(session, renewals);
         return renewals.stream()

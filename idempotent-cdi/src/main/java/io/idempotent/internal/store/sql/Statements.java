@@ -19,7 +19,7 @@ public final class Statements {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z_]+)}");
     private static final Pattern MIGRATED = Pattern.compile("<<(\\d+):([^|>]*)\\|?([^>]*)>>");
 
-    private final Dialect dialect;
+    private final StatementDialect dialect;
     private final SqlOptions options;
     private final Set<Migration> migrations;
     private final TableNames tables;
@@ -27,11 +27,11 @@ public final class Statements {
     private final Map<Sql, Own> own = new ConcurrentHashMap<>();
     private final Map<Sql, NamedSql> inCallersTransaction = new ConcurrentHashMap<>();
 
-    Statements(Dialect dialect, SqlOptions options, Set<Migration> migrations) {
+    Statements(StatementDialect dialect, SqlOptions options, Set<Migration> migrations) {
         this(dialect, options, migrations, TableNames.DEFAULT);
     }
 
-    private Statements(Dialect dialect, SqlOptions options, Set<Migration> migrations, TableNames tables) {
+    private Statements(StatementDialect dialect, SqlOptions options, Set<Migration> migrations, TableNames tables) {
         this.dialect = dialect;
         this.options = options;
         this.tables = tables;

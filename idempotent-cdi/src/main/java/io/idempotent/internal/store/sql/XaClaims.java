@@ -20,7 +20,7 @@ import io.idempotent.spi.Hold;
  * <p>In a local transaction, some databases commit before DDL, and continue in a new transaction after a deadlock.
  * So a claim inserts a placeholder ({@link ProvisionalClaim}), replaces it when the method has returned, and reads it
  * again before the commit. If their XA branches reject DDL and cannot commit after a deadlock
- * ({@link Dialect#isInXaBranch}), a claim in such a branch needs none of that.
+ * ({@link TransactionDialect#isInXaBranch}), a claim in such a branch needs none of that.
  *
  * <p>One datasource can give both kinds of transaction, for example if it routes to several pools. Each claim is
  * therefore checked on the connection that inserts it.

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param workers runs a task that may block on a worker thread
  */
 public record CallersLoop(Executor loop, Executor workers) {
-    static final boolean HAS_VERTX = ServerLookup.hasClass("io.vertx.core.Context");
+    private static final boolean HAS_VERTX = ServerLookup.hasClass("io.vertx.core.Context");
 
     /** Returns the executors for the calling thread's event loop, or empty if the thread is not an event loop. */
     public static Optional<CallersLoop> current() {

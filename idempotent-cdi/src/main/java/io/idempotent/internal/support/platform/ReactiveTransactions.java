@@ -18,6 +18,7 @@ import io.idempotent.internal.support.types.PerClass;
  * <p>Products: Quarkus 3.33, Vert.x 4.5 and 5.2. Tests: {@code ReactiveCallsTest}, {@code ChangedProductsTest}.
  */
 public final class ReactiveTransactions {
+    private static final String VERTX = "io.vertx.core.Context";
     private static final String CONSEQUENCE =
             "an idempotent call in a reactive transaction gets no warning 381, although a rollback loses its writes";
 
@@ -47,8 +48,9 @@ public final class ReactiveTransactions {
         if (hasExtension() && readDeclaredFlag().isEmpty()) {
             new Product("Quarkus", CONSEQUENCE).warnOfMissing(INTERCEPTOR + "#" + FLAG_CONSTANT);
         }
-        if (!CallersLoop.HAS_VERTX) {
-            warnOfVertxWithout("io.vertx.core.Context#executeBlocking");
+        if (ARE_POSSIBLE) {
+            new Product("Vert.x", CONSEQUENCE)
+                    .expect(ReactiveTransactions.class.getClassLoader(), VERTX, List.of(VERTX + "#executeBlocking"));
         }
     }
 

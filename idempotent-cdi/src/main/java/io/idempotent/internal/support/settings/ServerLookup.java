@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.support.settings;
 
+import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 
 /** Looks up beans and JNDI resources. */
@@ -24,7 +25,7 @@ public interface ServerLookup {
     }
 
     /** Returns the class without initializing it, unless it or one of its supertypes is missing. */
-    static Optional<Class<?>> findClass(String name, ClassLoader loader) {
+    static Optional<Class<?>> findClass(String name, @Nullable ClassLoader loader) {
         try {
             return Optional.of(Class.forName(name, false, loader));
         } catch (ClassNotFoundException | LinkageError absent) {

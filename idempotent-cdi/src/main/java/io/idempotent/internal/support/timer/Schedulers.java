@@ -2,20 +2,16 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.support.timer;
 
-import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import jakarta.interceptor.InvocationContext;
 
 import io.idempotent.internal.support.settings.ServerLookup;
 
-import static io.idempotent.internal.support.timer.QuarkusTriggers.QUARKUS;
 
 /**
  * Gets the {@link Schedule} of a job from its EJB timer or from the Quarkus scheduler.
@@ -62,36 +58,5 @@ public final class Schedulers {
             System.getLogger("io.idempotent").log(System.Logger.Level.DEBUG, "A job's schedule is unknown", untold);
             return Schedule.UNKNOWN;
         }
-    }
-
-    /**
-     * Returns whether the method's annotations or parameters show a scheduler that reports the next tick. Repeated
-     * {@code @Scheduled} annotations alone do not, because Quarkus does not reveal which of them has fired.
-     */
-    public static boolean reportsTicksTo(Method method) {
-        Set<String> types = typesOf(method);
-        return Stream.of(
-                        "jakarta.ejb.Schedule",
-                        "jakarta.ejb.Schedules",
-                        "jakarta.ejb.Timeout",
-                        "jakarta.ejb.Timer",
-                        QUARKUS + "Scheduled",
-                        QUARKUS + "ScheduledExecution")
-                .anyMatch(types::contains);
-    }
-
-    /** Returns whether the method's annotations declare more than one timer. */
-    public static boolean declaresSeveralTimers(Method method) {
-        Set<String> types = typesOf(method);
-        return types.contains("jakarta.ejb.Schedules") || types.contains(QUARKUS + "Scheduled$Schedules");
-    }
-
-    /** Returns the class names of the method's annotations and parameters. */
-    private static Set<String> typesOf(Method method) {
-        return Stream.concat(
-                        Arrays.stream(method.getAnnotations()).map(annotation -> annotation.annotationType()),
-                        Arrays.stream(method.getParameterTypes()))
-                .map(Class::getName)
-                .collect(Collectors.toSet());
     }
 }

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.key;
 
+import io.idempotent.internal.support.platform.ScheduledMethods;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;
@@ -20,7 +21,6 @@ import java.util.stream.Collectors;
 import io.idempotent.IdempotencyKey;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
-import io.idempotent.internal.support.timer.Schedulers;
 import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.support.types.Kotlin;
 import io.idempotent.internal.support.types.UnusableValueException;
@@ -206,7 +206,7 @@ public final class KeyCompiler {
     }
 
     private String periodRemedy() {
-        return Schedulers.reportsTicksTo(method) && !Schedulers.declaresSeveralTimers(method)
+        return ScheduledMethods.reportsTicksTo(method) && !ScheduledMethods.declaresSeveralTimers(method)
                 ? "set period = \"schedule\" to run once per tick of a repeating timer"
                 : "set the timer's interval, such as period = \"PT5M\"";
     }

@@ -9,7 +9,7 @@ import io.idempotent.testing.RedisProcess;
 
 /** Runs the store contract against a real Redis. Deleting a Redis key simulates the expiry of its lease. */
 public abstract class RedisStoreContract extends StoreContract {
-    protected static final String PREFIX = "idempotent:";
+    public static final String PREFIX = "idempotent:";
 
     static String name(Digest digest) {
         return Scripts.load(PREFIX).name(digest);

@@ -86,7 +86,7 @@ public abstract class AbstractSqlTest extends Samples {
         return store.acquire(reservation(digest), KeyHint.NEW);
     }
 
-    protected Renewal.Answer renewed(Hold hold) {
+    public Renewal.Answer renewed(Hold hold) {
         return store.renew(List.of(renewal(hold))).get(0);
     }
 

@@ -72,7 +72,7 @@ class DerbyTest extends AbstractSqlTest {
 
         assertThatThrownBy(new StatementCheck(node)::run)
                 .hasMessageStartingWith("claim")
-                .matches(failure -> node.fault(failure) == Dialect.Fault.ROLLED_BACK);
+                .matches(failure -> node.fault(failure) == StatementDialect.Fault.ROLLED_BACK);
     }
 
     private static boolean isIn(String className) {

@@ -13,23 +13,23 @@ import io.idempotent.spi.Digest;
 import io.idempotent.spi.Fingerprint;
 
 public abstract class Samples {
-    protected static final Duration LEASE = Duration.ofSeconds(30);
-    protected static final Duration RETENTION = Duration.ofHours(1);
+    public static final Duration LEASE = Duration.ofSeconds(30);
+    public static final Duration RETENTION = Duration.ofHours(1);
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    protected static Digest anyDigest() {
+    public static Digest anyDigest() {
         byte[] content = new byte[Digest.LENGTH];
         RANDOM.nextBytes(content);
         return new Digest(Bytes.of(content));
     }
 
-    protected static Fingerprint fingerprint(int seed) {
+    public static Fingerprint fingerprint(int seed) {
         byte[] content = new byte[Fingerprint.LENGTH];
         content[0] = (byte) seed;
         return new Fingerprint(Bytes.of(content));
     }
 
-    protected static Completion keep(String text) {
+    public static Completion keep(String text) {
         Bytes outcome = Bytes.of(text.getBytes(StandardCharsets.UTF_8));
         return Completion.keep(outcome, RETENTION, Optional.empty());
     }

@@ -14,7 +14,7 @@ import java.util.concurrent.Future;
 import io.agroal.api.AgroalDataSource;
 import io.idempotent.Recovery;
 import io.idempotent.internal.protocol.store.KeyHint;
-import io.idempotent.internal.store.sql.Dialect.Fault;
+import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.Row.FencingToken;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
 import io.idempotent.spi.Acquisition;

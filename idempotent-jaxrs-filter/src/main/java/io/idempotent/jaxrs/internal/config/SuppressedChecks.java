@@ -2,10 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.config;
 
+import io.idempotent.internal.support.settings.Configuration;
 import io.idempotent.jaxrs.internal.platform.Reflection;
 import java.util.Optional;
 
-import io.idempotent.internal.bridge.ConfiguredValues;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /** Reads {@code idempotent.suppress-checks}, also in a JAX-RS client that lacks the core jar or a configuration. */
@@ -18,7 +18,7 @@ public final class SuppressedChecks {
     /** Returns the setting's value, which is empty if nothing is suppressed. */
     public static String read() {
         try {
-            Optional<String> value = HAS_CORE_JAR ? ConfiguredValues.value(SETTING) : ConfigProvider.getConfig().getOptionalValue(SETTING, String.class);
+            Optional<String> value = HAS_CORE_JAR ? Configuration.current().value(SETTING) : ConfigProvider.getConfig().getOptionalValue(SETTING, String.class);
             return value.orElse("");
         } catch (RuntimeException | LinkageError noConfiguration) {
             return "";

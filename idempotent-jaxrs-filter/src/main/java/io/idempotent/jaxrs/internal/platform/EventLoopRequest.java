@@ -7,7 +7,7 @@ import java.util.List;
 
 import jakarta.ws.rs.container.ContainerRequestContext;
 
-import io.idempotent.internal.bridge.ProductNames;
+import io.idempotent.internal.support.platform.Product;
 
 /**
  * Moves a request of Quarkus REST between its event loop and a worker thread, as Quarkus does for {@code @Blocking}.
@@ -39,7 +39,7 @@ public final class EventLoopRequest {
             return;
         }
         Class<?> marker = featureContext.getClass();
-        new ProductNames("Quarkus", "an asynchronous idempotent method may not get its request's body")
+        new Product("Quarkus", "an asynchronous idempotent method may not get its request's body")
                 .expect(marker.getClassLoader(), marker.getName(), List.of(NON_BLOCKING, FORM_PARSER));
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import io.idempotent.internal.bridge.ProductNames;
+import io.idempotent.internal.support.platform.Product;
 
 /**
  * Saves and restores the view that an application sets for its thread with Jackson's {@code ObjectWriterInjector}.
@@ -21,8 +21,8 @@ public final class JacksonViews {
             "tools.jackson.jakarta.rs",
             "org.glassfish.jersey.jackson.internal.jackson.jaxrs");
 
-    private static final ProductNames JACKSON =
-            new ProductNames("Jackson", "a response can show the fields that a view of its thread hides");
+    private static final Product JACKSON =
+            new Product("Jackson", "a response can show the fields that a view of its thread hides");
 
     private final List<Injector> injectors;
 

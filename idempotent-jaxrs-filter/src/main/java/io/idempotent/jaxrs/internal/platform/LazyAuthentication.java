@@ -11,7 +11,7 @@ import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.SecurityContext;
 
-import io.idempotent.internal.bridge.ProductNames;
+import io.idempotent.internal.support.platform.Product;
 
 /**
  * Makes Quarkus authenticate the current request. With {@code quarkus.http.auth.proactive=false}, the
@@ -40,7 +40,7 @@ public final class LazyAuthentication {
 
     /** Warns if the runtime is a version of Quarkus that lacks a name which this class needs. */
     public static void checkNames() {
-        new ProductNames("Quarkus", "with lazy authentication, users count as anonymous, and can share their keys")
+        new Product("Quarkus", "with lazy authentication, users count as anonymous, and can share their keys")
                 .expect(
                         LazyAuthentication.class.getClassLoader(),
                         "io.quarkus.security.identity.SecurityIdentity",

@@ -5,7 +5,7 @@ package io.idempotent.it.bench;
 import java.util.ArrayList;
 
 import io.idempotent.internal.bridge.Bridge;
-import io.idempotent.internal.bridge.ConsoleData;
+import io.idempotent.internal.monitoring.ConsoleData;
 import io.idempotent.internal.bridge.SearchResult;
 
 /** Measures the console's search by a part of a key, on PostgreSQL, for a part that three of many records have. */

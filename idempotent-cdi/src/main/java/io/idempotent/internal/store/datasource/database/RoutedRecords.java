@@ -34,11 +34,11 @@ public abstract class RoutedRecords implements OperatorRecords {
     protected abstract <T> Optional<T> on(String id, BiFunction<OperatorRecords, String, Optional<T>> step);
 
     /** Encodes the name of a database for an id, which must be safe in a URL. */
-    protected static String encoded(String name) {
+    public static String encoded(String name) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(name.getBytes(StandardCharsets.UTF_8));
     }
 
-    protected static String decoded(String encoded) {
+    public static String decoded(String encoded) {
         try {
             return new String(Base64.getUrlDecoder().decode(encoded), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException other) {
@@ -46,7 +46,7 @@ public abstract class RoutedRecords implements OperatorRecords {
         }
     }
 
-    protected static IdempotencyRecord withIdSuffix(IdempotencyRecord found, String suffix) {
+    public static IdempotencyRecord withIdSuffix(IdempotencyRecord found, String suffix) {
         return new IdempotencyRecord(
                 found.id() + suffix,
                 found.operation(),
@@ -63,7 +63,7 @@ public abstract class RoutedRecords implements OperatorRecords {
                 found.expiresAt());
     }
 
-    protected static PeriodicJob withRecord(PeriodicJob job, UnaryOperator<IdempotencyRecord> change) {
+    public static PeriodicJob withRecord(PeriodicJob job, UnaryOperator<IdempotencyRecord> change) {
         return new PeriodicJob(
                 job.operation(),
                 job.period(),
@@ -79,7 +79,7 @@ public abstract class RoutedRecords implements OperatorRecords {
     }
 
     /** Runs the search of one database, and reports a gap if that database cannot be opened or does not respond. */
-    protected static SearchResult searchOrReportGap(Supplier<SearchResult> search) {
+    public static SearchResult searchOrReportGap(Supplier<SearchResult> search) {
         try {
             return search.get();
         } catch (IdempotencyException unavailable) {
@@ -163,7 +163,7 @@ public abstract class RoutedRecords implements OperatorRecords {
     }
 
     /** Lists records of one database. */
-    protected interface Query extends Function<OperatorRecords, List<IdempotencyRecord>> {}
+    public interface Query extends Function<OperatorRecords, List<IdempotencyRecord>> {}
 
     /** Runs a query on each database, and returns the first records in the given order. */
     protected abstract List<IdempotencyRecord> list(Query query, Comparator<IdempotencyRecord> order, int most);

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import io.idempotent.DocumentNumbers;
 import io.idempotent.DocumentNumbersUnavailableException;
 import io.idempotent.internal.protocol.store.LruMaps;
-import io.idempotent.internal.store.sql.Dialect.Fault;
+import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.LostCommits;
 import io.idempotent.internal.store.sql.Row;
 import io.idempotent.internal.store.sql.Session;

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.dialect;
 
+import io.idempotent.internal.store.sql.ClaimDialect;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-import io.idempotent.internal.store.sql.Dialect;
 import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
@@ -30,7 +30,7 @@ import io.idempotent.spi.Hold;
  *
  * @param rollbacks the session's rollback counter before the first item
  */
-record InnoDbCompleter(InnoDbSavepoint savepoint, long rollbacks) implements Dialect.Completer {
+record InnoDbCompleter(InnoDbSavepoint savepoint, long rollbacks) implements ClaimDialect.Completer {
     static final Sql SAME_RESULT = completion(":result");
 
     /**
@@ -56,7 +56,7 @@ record InnoDbCompleter(InnoDbSavepoint savepoint, long rollbacks) implements Dia
      * Sets a savepoint and reads the session's rollback counter before the first item of a batch, so that a rollback
      * during the batch can be detected. Returns empty if the server does not count rollbacks.
      */
-    static Optional<Dialect.Completer> begin(Session session) throws SQLException {
+    static Optional<ClaimDialect.Completer> begin(Session session) throws SQLException {
         Optional<Long> rollbacks = countRollbacks(session.connection());
         if (rollbacks.isEmpty()) {
             return Optional.empty();

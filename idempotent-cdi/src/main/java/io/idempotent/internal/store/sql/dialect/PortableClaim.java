@@ -8,7 +8,7 @@ import java.util.Optional;
 
 import io.idempotent.internal.store.sql.Claim;
 import io.idempotent.internal.store.sql.Dialect;
-import io.idempotent.internal.store.sql.Dialect.Fault;
+import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.Row;
 import io.idempotent.internal.store.sql.Row.State;
 import io.idempotent.internal.store.sql.Session;

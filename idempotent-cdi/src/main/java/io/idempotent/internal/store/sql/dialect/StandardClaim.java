@@ -11,7 +11,7 @@ import io.idempotent.internal.protocol.store.StaleSnapshotException;
 import io.idempotent.internal.store.sql.Backoff;
 import io.idempotent.internal.store.sql.Claim;
 import io.idempotent.internal.store.sql.Dialect;
-import io.idempotent.internal.store.sql.Dialect.Fault;
+import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.GapLockException;
 import io.idempotent.internal.store.sql.Row;
 import io.idempotent.internal.store.sql.Row.State;

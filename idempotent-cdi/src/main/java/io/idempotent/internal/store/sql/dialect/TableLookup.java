@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.dialect;
 
+import io.idempotent.internal.store.sql.StartupDialect;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -12,18 +13,17 @@ import java.util.Locale;
 import java.util.Optional;
 
 import io.idempotent.internal.store.sql.CurrentSchema;
-import io.idempotent.internal.store.sql.Dialect;
-import io.idempotent.internal.store.sql.Dialect.IndexColumn;
+import io.idempotent.internal.store.sql.StartupDialect.IndexColumn;
 
 /** How startup finds the schema and the indexes of a table on the database of a {@link Vendor}. */
 sealed interface TableLookup {
 
-    /** Implements {@link Dialect#schemaOf}. */
+    /** Implements {@link StartupDialect#schemaOf}. */
     default Optional<String> schemaOf(Connection connection, String table) throws SQLException {
         return Optional.empty();
     }
 
-    /** Implements {@link Dialect#indexColumns}. */
+    /** Implements {@link StartupDialect#indexColumns}. */
     default Optional<List<IndexColumn>> indexColumns(Connection connection, String table, boolean onlyUnique)
             throws SQLException {
         return Optional.empty();

@@ -13,10 +13,10 @@ import io.idempotent.internal.store.sql.dialect.Vendor.Setting;
 import io.idempotent.internal.store.sql.dialect.Vendor.Syntax;
 import io.idempotent.internal.store.sql.statement.TextEncoding;
 
-import static io.idempotent.internal.store.sql.Dialect.Fault.DUPLICATE;
-import static io.idempotent.internal.store.sql.Dialect.Fault.LOCKED;
-import static io.idempotent.internal.store.sql.Dialect.Fault.ROLLED_BACK;
-import static io.idempotent.internal.store.sql.Dialect.Fault.TRANSIENT;
+import static io.idempotent.internal.store.sql.StatementDialect.Fault.DUPLICATE;
+import static io.idempotent.internal.store.sql.StatementDialect.Fault.LOCKED;
+import static io.idempotent.internal.store.sql.StatementDialect.Fault.ROLLED_BACK;
+import static io.idempotent.internal.store.sql.StatementDialect.Fault.TRANSIENT;
 
 /** Describes each database product that the {@link PortableDialect} supports. */
 final class Vendors {

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.schema;
 
+import io.idempotent.internal.store.sql.StartupDialect;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -12,8 +13,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 import io.idempotent.internal.store.sql.DatabaseFeatures;
-import io.idempotent.internal.store.sql.Dialect;
-import io.idempotent.internal.store.sql.Dialect.Fault;
+import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.RedactedSqlError;
 import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.SqlDatabase;
@@ -34,7 +34,7 @@ final class DatabaseCheck {
     private static final String CHECK_DATABASE = "Check your database with io.idempotent.testkit.CheckDatabase.";
 
     private final SqlDatabase database;
-    private final Dialect dialect;
+    private final StartupDialect dialect;
     private final Consumer<Problem> warnings;
 
     DatabaseCheck(SqlDatabase database, Consumer<Problem> warnings) {

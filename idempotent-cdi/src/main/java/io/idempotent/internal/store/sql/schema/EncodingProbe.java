@@ -5,7 +5,7 @@ package io.idempotent.internal.store.sql.schema;
 import java.sql.SQLException;
 import java.util.Optional;
 
-import io.idempotent.internal.store.sql.Dialect.Fault;
+import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.DryRun;
 import io.idempotent.internal.store.sql.Row;
 import io.idempotent.internal.store.sql.SqlDatabase;

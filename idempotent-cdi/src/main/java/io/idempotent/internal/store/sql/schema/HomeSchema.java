@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.schema;
 
+import io.idempotent.internal.store.sql.StartupDialect;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
@@ -11,7 +12,6 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 import io.idempotent.internal.store.sql.DatabaseFeatures.Feature;
-import io.idempotent.internal.store.sql.Dialect;
 import io.idempotent.internal.store.sql.SqlDatabase;
 import io.idempotent.internal.store.sql.statement.TableNames;
 import io.idempotent.internal.support.settings.Message;
@@ -33,7 +33,7 @@ public final class HomeSchema {
 
     private static final int MAX_NAMED = 5;
 
-    private final Dialect dialect;
+    private final StartupDialect dialect;
     private final Optional<String> configured;
     private final boolean hasTenants;
     private final Consumer<Problem> warnings;
@@ -55,7 +55,7 @@ public final class HomeSchema {
      * @param hasTenants whether the application has a TenantResolver. Without one, tables outside the connection's
      *     default schema are taken to belong to another application
      */
-    public HomeSchema(Dialect dialect, Optional<String> configured, boolean hasTenants, Consumer<Problem> warnings) {
+    public HomeSchema(StartupDialect dialect, Optional<String> configured, boolean hasTenants, Consumer<Problem> warnings) {
         this.dialect = dialect;
         this.configured = configured;
         this.hasTenants = hasTenants;

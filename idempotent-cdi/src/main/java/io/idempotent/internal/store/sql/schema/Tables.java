@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.schema;
 
+import io.idempotent.internal.store.sql.StartupDialect;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -14,8 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import io.idempotent.internal.store.sql.CurrentSchema;
-import io.idempotent.internal.store.sql.Dialect;
-import io.idempotent.internal.store.sql.Dialect.IndexColumn;
+import io.idempotent.internal.store.sql.StartupDialect.IndexColumn;
 import io.idempotent.internal.store.sql.Migration;
 import io.idempotent.internal.store.sql.Row;
 import io.idempotent.internal.store.sql.statement.TableNames;
@@ -75,10 +75,10 @@ final class Tables {
             number("last_number"));
 
     private final Connection connection;
-    private final Dialect dialect;
+    private final StartupDialect dialect;
     private final TableNames names;
 
-    Tables(Connection connection, Dialect dialect, TableNames names) {
+    Tables(Connection connection, StartupDialect dialect, TableNames names) {
         this.names = names;
         this.connection = connection;
         this.dialect = dialect;

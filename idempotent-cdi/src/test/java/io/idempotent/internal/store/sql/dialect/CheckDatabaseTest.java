@@ -27,7 +27,7 @@ import jakarta.transaction.Status;
 
 import io.idempotent.Idempotent;
 import io.idempotent.internal.store.sql.Dialect;
-import io.idempotent.internal.store.sql.Dialect.Fault;
+import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.dialect.Vendor.Code;
 import io.idempotent.internal.store.sql.dialect.Vendor.Syntax;

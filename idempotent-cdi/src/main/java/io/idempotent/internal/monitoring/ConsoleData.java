@@ -1,31 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.cdi;
+package io.idempotent.internal.monitoring;
 
-import java.time.Duration;
-import java.util.EnumMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-
-import io.idempotent.IdempotencyEvent.Outcome;
+import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.WhenInProgress;
+import io.idempotent.internal.store.sql.admin.OperatorRecords;
+import java.time.Duration;
+import java.util.List;
 import io.idempotent.internal.bridge.CallCounts;
-import io.idempotent.internal.bridge.ConsoleData;
-import io.idempotent.internal.bridge.CurrentCall;
-import io.idempotent.internal.bridge.RecordDetails;
+import java.util.EnumMap;
 import io.idempotent.internal.bridge.SearchResult;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.function.Function;
+import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.internal.bridge.SearchResult.Gap;
 import io.idempotent.internal.bridge.SearchResult.Reason;
-import io.idempotent.internal.cdi.runtime.Library;
 import io.idempotent.internal.monitoring.NodeMonitoring.Tally;
 
-/** Runs the queries of the operator console on the application's library. */
-final class ConsoleBridge implements ConsoleData {
+/**
+ * What the operator console reads beyond the public {@code IdempotencyRecords} and {@code Monitoring}. Thread-safe.
+ *
+ * @param database returns the records, or throws if the application has no database
+ * @param node returns the activity of this node, or empty if the application does not use the library yet
+ * @param operations finds an operation of the started library by its name
+ */
+public record ConsoleData(
+        Supplier<OperatorRecords> database,
+        Supplier<Optional<NodeMonitoring>> node,
+        Function<String, Optional<Operation>> operations) {
     /** With its last statements, a search then ends within the 30 seconds that many proxies give a request. */
     private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(15);
-
-    private final IdempotencyRuntime runtime;
 
     private enum Column {
         RAN,
@@ -34,50 +40,31 @@ final class ConsoleBridge implements ConsoleData {
         FAILED
     }
 
-    ConsoleBridge(IdempotencyRuntime runtime) {
-        this.runtime = runtime;
+    public OperatorRecords records() {
+        return database.get();
     }
 
-    @Override
+    /** Lists the newest calls of all operations whose key has the given part. This may read all records. */
     public SearchResult findByKeyPart(String part, int most) {
         long deadline = System.nanoTime() + SEARCH_TIMEOUT.toNanos();
-        SearchResult found = runtime.createRecords().findByKeyPart(part, most, () -> System.nanoTime() - deadline > 0);
-        return found.withGaps(runtime.createMonitoring().operations().stream()
+        SearchResult found = records().findByKeyPart(part, most, () -> System.nanoTime() - deadline > 0);
+        return found.withGaps(node.get().orElseThrow().operations().stream()
                 .filter(each -> !each.store().startsWith("database"))
                 .map(each -> new Gap(Reason.NOT_IN_DATABASE, Optional.of(each.operation()))));
     }
 
-    @Override
-    public Optional<RecordDetails> readDetails(String id) {
-        return runtime.createRecords().readDetails(id);
-    }
-
-    @Override
-    public Optional<CurrentCall> readCurrent(String id) {
-        return runtime.createRecords().readCurrent(id);
-    }
-
-    @Override
-    public Optional<String> previewResult(String id, String json) {
-        return runtime.createRecords().previewResult(id, json);
-    }
-
-    @Override
+    /** Returns this node's calls of the last hour, oldest first. */
     public List<CallCounts> countLastHour() {
-        return runtime.library().startOnce().stream()
-                .flatMap(
-                        library -> library.monitoring().tallyLastHour().stream().map(tally -> count(tally, library)))
-                .toList();
+        return node.get().stream().flatMap(known -> known.tallyLastHour().stream()).map(this::count).toList();
     }
 
-    @Override
+    /** Counts an operation's last replay as a rejection, because the HTTP jar has withheld the stored response. */
     public void recountReplayAsRejected(String operation) {
-        runtime.library().started().monitoring().recountReplayAsRejected(operation);
+        node.get().orElseThrow().recountReplayAsRejected(operation);
     }
 
-    private static CallCounts count(Tally tally, Library library) {
-        WhenInProgress whenInProgress = library.operations()
-                .named(tally.minute().operation())
+    private CallCounts count(Tally tally) {
+        WhenInProgress whenInProgress = operations.apply(tally.minute().operation())
                 .map(operation -> operation.definition().whenInProgress())
                 .orElse(WhenInProgress.REJECT);
         Map<Column, Integer> sums = new EnumMap<>(Column.class);
