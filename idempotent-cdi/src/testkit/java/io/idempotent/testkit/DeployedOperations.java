@@ -20,11 +20,11 @@ import jakarta.enterprise.inject.spi.CDI;
 
 import io.idempotent.IdempotentOperation;
 import io.idempotent.internal.cdi.IdempotencyRuntime;
-import io.idempotent.internal.cdi.check.BeanClassCheck;
-import io.idempotent.internal.cdi.check.BeanMethod;
-import io.idempotent.internal.cdi.check.DatasourceDeclarations;
-import io.idempotent.internal.cdi.check.DefinitionReader;
-import io.idempotent.internal.cdi.check.changes.DeployedOperation;
+import io.idempotent.internal.check.BeanClassCheck;
+import io.idempotent.internal.declaration.BeanMethod;
+import io.idempotent.internal.declaration.DatasourceDeclarations;
+import io.idempotent.internal.declaration.DefinitionReader;
+import io.idempotent.internal.declaration.DeployedOperation;
 import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.support.settings.Binding;
 import io.idempotent.internal.support.settings.Configuration;

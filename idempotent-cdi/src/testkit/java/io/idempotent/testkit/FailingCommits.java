@@ -16,9 +16,9 @@ import java.util.function.Supplier;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
-import io.idempotent.internal.protocol.call.CallListener;
+import io.idempotent.internal.protocol.CallListener;
 import io.idempotent.internal.protocol.operation.Call;
-import io.idempotent.internal.protocol.state.Transaction;
+import io.idempotent.internal.protocol.Transaction;
 import org.jspecify.annotations.Nullable;
 
 /**

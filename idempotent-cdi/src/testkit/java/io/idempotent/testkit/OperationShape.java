@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import io.idempotent.internal.cdi.check.BeanMethod;
-import io.idempotent.internal.cdi.check.MethodCheck;
-import io.idempotent.internal.cdi.check.changes.DeployedOperation;
+import io.idempotent.internal.declaration.BeanMethod;
+import io.idempotent.internal.check.MethodCheck;
+import io.idempotent.internal.declaration.DeployedOperation;
 import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.support.types.DeclaredTypes;

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 
 import jakarta.transaction.Synchronization;
 
-import io.idempotent.internal.feature.Drivers;
+import io.idempotent.internal.cdi.runtime.Drivers;
 import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.spi.Digest;
 import org.jspecify.annotations.Nullable;

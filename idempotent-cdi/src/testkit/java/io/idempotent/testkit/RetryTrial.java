@@ -11,8 +11,8 @@ import jakarta.enterprise.inject.spi.CDI;
 
 import io.idempotent.internal.cdi.IdempotencyRuntime;
 import io.idempotent.internal.cdi.runtime.Library;
-import io.idempotent.internal.protocol.call.CallListener;
-import io.idempotent.internal.protocol.call.SyncDriver;
+import io.idempotent.internal.protocol.CallListener;
+import io.idempotent.internal.protocol.SyncDriver;
 import org.junit.jupiter.api.function.Executable;
 
 /**

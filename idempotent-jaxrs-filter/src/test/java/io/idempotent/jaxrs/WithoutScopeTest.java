@@ -28,10 +28,10 @@ import jakarta.servlet.http.HttpServletResponse;
 
 import io.idempotent.Idempotent;
 import io.idempotent.Recovery;
-import io.idempotent.internal.cdi.check.Components;
-import io.idempotent.internal.cdi.check.InterceptionCheck;
-import io.idempotent.internal.cdi.check.Modules;
-import io.idempotent.internal.cdi.check.ScannedArchive;
+import io.idempotent.internal.check.Components;
+import io.idempotent.internal.check.InterceptionCheck;
+import io.idempotent.internal.declaration.Modules;
+import io.idempotent.internal.check.ScannedArchive;
 import io.idempotent.internal.support.settings.Findings;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.SettingsReader;

@@ -16,7 +16,7 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.util.TypeLiteral;
 
-import io.idempotent.internal.support.platform.Quarkus;
+import io.idempotent.internal.server.quarkus.Quarkus;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,7 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
-import io.idempotent.internal.cdi.check.Modules;
+import io.idempotent.internal.declaration.Modules;
 import java.lang.annotation.Annotation;
 import java.lang.annotation.AnnotationFormatError;
 import java.lang.reflect.AnnotatedElement;
@@ -32,7 +32,7 @@ import jakarta.enterprise.lang.model.declarations.ClassInfo;
 import jakarta.inject.Named;
 
 import io.idempotent.IdempotentForm;
-import io.idempotent.internal.support.platform.Quarkus;
+import io.idempotent.internal.server.quarkus.Quarkus;
 
 /**
  * Removes the name of {@link IdempotentForm} if another bean has it too, because an ambiguous name fails deployment.

@@ -15,7 +15,7 @@ import jakarta.enterprise.inject.spi.InterceptionType;
 import jakarta.enterprise.inject.spi.Interceptor;
 
 import io.idempotent.Idempotent;
-import io.idempotent.internal.support.platform.ServerNames;
+import io.idempotent.internal.server.ServerNames;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.tx.ContainerTransactions;

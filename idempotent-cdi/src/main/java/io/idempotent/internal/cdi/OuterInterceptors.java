@@ -16,10 +16,10 @@ import jakarta.enterprise.inject.spi.BeanContainer;
 import jakarta.interceptor.Interceptors;
 import jakarta.interceptor.InvocationContext;
 
-import io.idempotent.internal.cdi.check.BeanMethod;
-import io.idempotent.internal.support.platform.EjbDescriptor;
-import io.idempotent.internal.support.platform.InvocationBindings;
-import io.idempotent.internal.support.platform.ServerNames;
+import io.idempotent.internal.declaration.BeanMethod;
+import io.idempotent.internal.server.ejb.EjbDescriptor;
+import io.idempotent.internal.server.InvocationBindings;
+import io.idempotent.internal.server.ServerNames;
 import io.idempotent.internal.support.types.DeclaredTypes;
 
 /**

@@ -8,7 +8,7 @@ import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
 import io.idempotent.TransactionBoundary;
-import io.idempotent.internal.support.platform.PayaraApi;
+import io.idempotent.internal.server.payara.PayaraApi;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 import org.jspecify.annotations.Nullable;

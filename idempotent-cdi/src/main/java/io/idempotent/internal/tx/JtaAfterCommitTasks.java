@@ -17,7 +17,7 @@ import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 
 import io.idempotent.AfterCommitTasks;
-import io.idempotent.internal.support.platform.TransactionManagers;
+import io.idempotent.internal.server.TransactionManagers;
 import io.idempotent.internal.support.settings.ServerLookup;
 import org.jspecify.annotations.Nullable;
 

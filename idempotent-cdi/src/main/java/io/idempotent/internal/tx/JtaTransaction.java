@@ -13,8 +13,8 @@ import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 
-import io.idempotent.internal.protocol.state.Transaction;
-import io.idempotent.internal.protocol.state.Transaction.End;
+import io.idempotent.internal.protocol.Transaction;
+import io.idempotent.internal.protocol.Transaction.End;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.Warnings;

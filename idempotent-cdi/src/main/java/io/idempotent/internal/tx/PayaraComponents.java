@@ -16,8 +16,8 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 
-import io.idempotent.internal.support.platform.PayaraApi;
-import io.idempotent.internal.support.platform.PayaraScope;
+import io.idempotent.internal.server.payara.PayaraApi;
+import io.idempotent.internal.server.payara.PayaraScope;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,8 +12,8 @@ import jakarta.transaction.TransactionScoped;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 
 import io.idempotent.AfterCommitTasks;
-import io.idempotent.internal.protocol.state.Transaction;
-import io.idempotent.internal.support.platform.Quarkus;
+import io.idempotent.internal.protocol.Transaction;
+import io.idempotent.internal.server.quarkus.Quarkus;
 import io.idempotent.internal.support.settings.ServerLookup;
 
 /** Looks up the server's {@link TransactionSynchronizationRegistry}, and the calling thread's transaction in it. */

@@ -18,7 +18,7 @@ import io.idempotent.IdempotentOperation;
 import io.idempotent.KeyedCall;
 import io.idempotent.internal.cdi.IdempotencyRuntime;
 import io.idempotent.internal.cdi.runtime.Library;
-import io.idempotent.internal.protocol.call.CallListener;
+import io.idempotent.internal.protocol.CallListener;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.TestDatabase;
 import io.idempotent.testkit.Retries;

@@ -12,7 +12,7 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
 
 import io.idempotent.Idempotent;
-import io.idempotent.internal.protocol.attempt.CommitCondition;
+import io.idempotent.internal.protocol.CommitCondition;
 import io.idempotent.internal.tx.JtaTransaction;
 import io.idempotent.testing.Application;
 import org.junit.jupiter.api.Test;

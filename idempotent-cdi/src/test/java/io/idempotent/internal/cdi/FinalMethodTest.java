@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 import io.idempotent.Idempotent;
-import io.idempotent.internal.cdi.check.BeanClassCheck;
-import io.idempotent.internal.cdi.check.DeploymentContext;
+import io.idempotent.internal.check.BeanClassCheck;
+import io.idempotent.internal.declaration.DeploymentContext;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.Settings;
 import io.idempotent.internal.support.settings.SettingsReader;

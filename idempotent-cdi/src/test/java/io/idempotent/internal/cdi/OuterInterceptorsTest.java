@@ -12,7 +12,7 @@ import javax.tools.ToolProvider;
 import jakarta.ejb.Stateless;
 
 import io.idempotent.Idempotent;
-import io.idempotent.internal.cdi.check.BeanMethod;
+import io.idempotent.internal.declaration.BeanMethod;
 import io.idempotent.testing.Jars;
 import org.jboss.weld.environment.se.Weld;
 import org.jboss.weld.environment.se.WeldContainer;

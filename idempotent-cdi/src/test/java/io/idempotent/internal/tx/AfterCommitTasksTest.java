@@ -18,7 +18,7 @@ import jakarta.transaction.TransactionSynchronizationRegistry;
 
 import io.idempotent.AfterCommitTasks;
 import io.idempotent.internal.cdi.Beans;
-import io.idempotent.internal.protocol.state.Transaction;
+import io.idempotent.internal.protocol.Transaction;
 import io.idempotent.internal.support.settings.ServerLookup;
 import io.idempotent.testing.Application;
 import org.jboss.weld.environment.se.Weld;

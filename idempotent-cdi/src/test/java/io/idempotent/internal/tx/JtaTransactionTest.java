@@ -18,8 +18,8 @@ import jakarta.enterprise.context.ContextNotActiveException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 
-import io.idempotent.internal.protocol.state.Transaction;
-import io.idempotent.internal.protocol.state.Transaction.End;
+import io.idempotent.internal.protocol.Transaction;
+import io.idempotent.internal.protocol.Transaction.End;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.OtherThread;
 import org.junit.jupiter.api.AfterAll;

@@ -16,7 +16,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 
-import io.idempotent.internal.support.platform.EjbDescriptor;
+import io.idempotent.internal.server.ejb.EjbDescriptor;
 import org.jspecify.annotations.Nullable;
 
 /** One call or lifecycle callback of a session bean, with the transaction and exception rules of Enterprise Beans 4.0. */

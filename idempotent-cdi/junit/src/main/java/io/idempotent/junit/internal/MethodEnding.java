@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 import jakarta.ejb.ApplicationException;
 
-import io.idempotent.internal.support.platform.EjbDescriptor;
+import io.idempotent.internal.server.ejb.EjbDescriptor;
 import org.jspecify.annotations.Nullable;
 
 /** How a method of a session bean has ended. That decides what happens to its transaction and to its instance. */

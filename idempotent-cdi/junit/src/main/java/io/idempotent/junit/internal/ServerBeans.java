@@ -17,7 +17,7 @@ import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
 import jakarta.enterprise.inject.spi.ProcessProducer;
 import jakarta.persistence.EntityManager;
 
-import io.idempotent.internal.store.datasource.SharedTestDatabase;
+import io.idempotent.internal.feature.datasource.SharedTestDatabase;
 
 /** Makes the test's database the datasource of all beans, so that none of them reaches the real one by injection. */
 class ServerBeans implements Extension {

@@ -5,9 +5,9 @@ package io.idempotent.internal.cdi.runtime;
 import java.util.List;
 import java.util.Optional;
 
-import io.idempotent.internal.support.platform.DeclaredDatasources;
-import io.idempotent.internal.support.platform.DeclaredDatasources.Declaration;
-import io.idempotent.internal.support.platform.PersistenceUnits;
+import io.idempotent.internal.server.DeclaredDatasources;
+import io.idempotent.internal.server.DeclaredDatasources.Declaration;
+import io.idempotent.internal.server.jpa.PersistenceUnits;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 

@@ -3,9 +3,9 @@
 package io.idempotent.internal.feature.async;
 
 import java.util.Set;
-import io.idempotent.internal.cdi.check.ProblemReport;
+import io.idempotent.internal.declaration.ProblemReport;
 import java.util.Optional;
-import io.idempotent.internal.cdi.check.BeanMethod;
+import io.idempotent.internal.declaration.BeanMethod;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.protocol.operation.Definition;
 /**

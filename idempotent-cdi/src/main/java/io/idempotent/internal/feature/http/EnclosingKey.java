@@ -2,8 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.http;
 
-import io.idempotent.internal.protocol.attempt.AttemptListener;
-import io.idempotent.internal.protocol.attempt.Attempt;
+import io.idempotent.internal.protocol.AttemptListener;
+import io.idempotent.internal.protocol.Attempt;
 import java.util.List;
 /**
  * Links the Java call of a resource method, which has no key, to the call that has made it. A retry of that call runs

@@ -3,12 +3,12 @@
 package io.idempotent.internal.feature.http;
 
 import java.util.Set;
-import io.idempotent.internal.cdi.check.ProblemReport;
+import io.idempotent.internal.declaration.ProblemReport;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.AnonymousAccess;
 import io.idempotent.WhenSucceeded;
-import io.idempotent.internal.cdi.check.BeanMethod;
-import io.idempotent.internal.cdi.check.DeploymentContext;
+import io.idempotent.internal.declaration.BeanMethod;
+import io.idempotent.internal.declaration.DeploymentContext;
 import io.idempotent.internal.support.settings.Message;
 import java.util.regex.Pattern;
 import io.idempotent.KeyType;

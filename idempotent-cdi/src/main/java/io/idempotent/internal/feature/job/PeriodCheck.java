@@ -2,7 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.job;
 
-import io.idempotent.internal.cdi.check.ProblemReport;
+import io.idempotent.internal.declaration.ProblemReport;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.Recovery;
 import io.idempotent.WhenSucceeded;

@@ -2,8 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.jpa;
 
-import io.idempotent.internal.cdi.check.ProblemReport;
-import io.idempotent.internal.cdi.check.BeanMethod;
+import io.idempotent.internal.declaration.ProblemReport;
+import io.idempotent.internal.declaration.BeanMethod;
 import java.util.Arrays;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.TransactionBoundary;

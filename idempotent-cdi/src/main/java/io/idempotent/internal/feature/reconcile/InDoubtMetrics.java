@@ -2,8 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.reconcile;
 
-import io.idempotent.internal.monitoring.Instrument;
-import io.idempotent.internal.monitoring.Metrics;
+import io.idempotent.internal.operator.Instrument;
+import io.idempotent.internal.operator.Metrics;
 import java.util.HashMap;
 import java.util.Map;
 import java.time.Clock;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.Function;
 import java.time.Duration;
-import io.idempotent.internal.monitoring.Instrument.Kind;
+import io.idempotent.internal.operator.Instrument.Kind;
 import io.idempotent.spi.Monitoring.InDoubt;
 
 /** Defines the metrics of the calls whose outcome is unknown. */

@@ -2,12 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.reconcile;
 
-import io.idempotent.internal.cdi.check.ProblemReport;
+import io.idempotent.internal.declaration.ProblemReport;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.Recovery;
 import io.idempotent.Durability;
-import io.idempotent.internal.cdi.check.BeanMethod;
-import io.idempotent.internal.cdi.check.DeploymentContext;
+import io.idempotent.internal.declaration.BeanMethod;
+import io.idempotent.internal.declaration.DeploymentContext;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.protocol.operation.Definition;
 /** Checks that an operation with {@code recovery = RECONCILE} has what reconciliation needs. */

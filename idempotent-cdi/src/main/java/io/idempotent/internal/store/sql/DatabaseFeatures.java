@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 
 import io.idempotent.internal.store.sql.statement.TextEncoding;
-import io.idempotent.internal.support.platform.PayaraPool;
+import io.idempotent.internal.server.payara.PayaraPool;
 
 /**
  * What startup has found out about a database, its driver and its connection pool.

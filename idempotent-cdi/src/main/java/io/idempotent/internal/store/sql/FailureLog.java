@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 import io.idempotent.internal.protocol.store.MisconfiguredStoreException;
-import io.idempotent.internal.support.platform.ServerNames;
+import io.idempotent.internal.server.ServerNames;
 import io.idempotent.internal.support.settings.DatasourceName;
 import io.idempotent.internal.support.settings.LogThrottle;
 import io.idempotent.internal.support.settings.Message;

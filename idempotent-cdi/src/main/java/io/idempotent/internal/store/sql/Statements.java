@@ -27,7 +27,7 @@ public final class Statements {
     private final Map<Sql, Own> own = new ConcurrentHashMap<>();
     private final Map<Sql, NamedSql> inCallersTransaction = new ConcurrentHashMap<>();
 
-    Statements(StatementDialect dialect, SqlOptions options, Set<Migration> migrations) {
+    public Statements(StatementDialect dialect, SqlOptions options, Set<Migration> migrations) {
         this(dialect, options, migrations, TableNames.DEFAULT);
     }
 
@@ -49,7 +49,7 @@ public final class Statements {
     }
 
     /** Returns a copy whose statements use the given table names. */
-    Statements naming(TableNames others) {
+    public Statements naming(TableNames others) {
         return new Statements(dialect, options, migrations, others);
     }
 

@@ -8,8 +8,8 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-import io.idempotent.internal.support.platform.GlassFish;
-import io.idempotent.internal.support.platform.PayaraConnectionLists;
+import io.idempotent.internal.server.payara.GlassFish;
+import io.idempotent.internal.server.payara.PayaraConnectionLists;
 import io.idempotent.internal.support.settings.ServerLookup;
 
 /**

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import io.idempotent.internal.support.platform.Weaving;
+import io.idempotent.internal.server.jpa.Weaving;
 import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.support.types.JdkClasses;
 import io.idempotent.internal.support.types.PerClass;

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.zip.CRC32;
 
-import io.idempotent.internal.support.timer.Schedule;
+import io.idempotent.internal.value.schedule.Schedule;
 import io.idempotent.spi.Bytes;
 
 /**

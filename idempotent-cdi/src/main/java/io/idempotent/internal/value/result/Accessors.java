@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-import io.idempotent.internal.support.platform.Weaving;
+import io.idempotent.internal.server.jpa.Weaving;
 import io.idempotent.internal.support.types.Kotlin;
 import io.idempotent.internal.support.types.PerClass;
 import org.jspecify.annotations.Nullable;

@@ -27,7 +27,7 @@ import java.util.SortedSet;
 import java.util.TimeZone;
 import java.util.function.UnaryOperator;
 
-import io.idempotent.internal.support.platform.Weaving;
+import io.idempotent.internal.server.jpa.Weaving;
 import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.support.types.JdkClasses;
 import io.idempotent.internal.support.types.JsonTree;

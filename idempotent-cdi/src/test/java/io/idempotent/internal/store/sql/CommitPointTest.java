@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** The completion inside the method's transaction. */
 @OnDatabases
-class CommitPointTest extends AbstractSqlTest {
+public class CommitPointTest extends AbstractSqlTest {
 
     @Override
     protected void prepare() {
@@ -143,7 +143,7 @@ class CommitPointTest extends AbstractSqlTest {
     }
 
     @Test
-    void undecided_renewalIsConfirmedAllTheSame() throws Exception {
+    protected void undecided_renewalIsConfirmedAllTheSame() throws Exception {
         Hold hold = acquired(anyDigest());
         assertThat(renewed(hold)).isEqualTo(Renewal.Answer.CONFIRMED);
         Hold never = acquired(anyDigest());
@@ -203,7 +203,7 @@ class CommitPointTest extends AbstractSqlTest {
     }
 
     @Test
-    void theCallersConnection_keepsItsSettings() throws Exception {
+    protected void theCallersConnection_keepsItsSettings() throws Exception {
         Hold hold = acquired(anyDigest());
 
         server().inTransaction(() -> {

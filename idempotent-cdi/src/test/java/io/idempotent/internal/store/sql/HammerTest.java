@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("slow")
 @OnDatabases
-class HammerTest extends AbstractSqlTest {
+public class HammerTest extends AbstractSqlTest {
     private static final Random RANDOM = Soak.random();
     private static final int THREADS = 64;
     private static final Completion SHORTLY_KEPT =
@@ -51,11 +51,11 @@ class HammerTest extends AbstractSqlTest {
     }
 
     @Test
-    void oneKey_hasOneHolderAtATime() throws Exception {
+    protected void oneKey_hasOneHolderAtATime() throws Exception {
         hammer(Duration.ofSeconds(Soak.length(3, 60)));
     }
 
-    void hammer(Duration length) throws Exception {
+    protected void hammer(Duration length) throws Exception {
         server().execute("DELETE FROM ledger");
         committed.set(0);
         fences.clear();

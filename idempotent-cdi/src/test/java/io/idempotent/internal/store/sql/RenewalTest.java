@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 @OnDatabases
-class RenewalTest extends AbstractSqlTest {
+public class RenewalTest extends AbstractSqlTest {
     private static final String LOCK =
             "UPDATE idempotency_lease SET lease_until = lease_until + 1 WHERE reservation_id = ?";
 

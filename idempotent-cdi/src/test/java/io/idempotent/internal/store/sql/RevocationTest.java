@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests how a one-time token becomes usable again after its failed outcome has been committed. */
 @OnDatabases
-class RevocationTest extends AbstractSqlTest {
+public class RevocationTest extends AbstractSqlTest {
 
     /**
      * A revocation can be retried, and the retry can arrive after a corrected request with that token has succeeded.

@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-import io.idempotent.internal.support.platform.NamingContext;
+import io.idempotent.internal.server.NamingContext;
 import io.idempotent.testing.BareServer;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;

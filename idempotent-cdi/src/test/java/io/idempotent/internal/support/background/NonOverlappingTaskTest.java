@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.idempotent.internal.support.platform.NamingContext;
+import io.idempotent.internal.server.NamingContext;
 import io.idempotent.testing.BareServer;
 import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import java.util.List;
 
 import jakarta.ws.rs.container.ContainerRequestContext;
 
-import io.idempotent.internal.support.platform.Product;
+import io.idempotent.internal.server.Product;
 
 /**
  * Moves a request of Quarkus REST between its event loop and a worker thread, as Quarkus does for {@code @Blocking}.

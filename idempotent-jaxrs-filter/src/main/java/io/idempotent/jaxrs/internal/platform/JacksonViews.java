@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import io.idempotent.internal.support.platform.Product;
+import io.idempotent.internal.server.Product;
 
 /**
  * Saves and restores the view that an application sets for its thread with Jackson's {@code ObjectWriterInjector}.

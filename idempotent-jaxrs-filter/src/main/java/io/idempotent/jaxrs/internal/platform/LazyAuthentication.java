@@ -11,7 +11,7 @@ import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.SecurityContext;
 
-import io.idempotent.internal.support.platform.Product;
+import io.idempotent.internal.server.Product;
 
 /**
  * Makes Quarkus authenticate the current request. With {@code quarkus.http.auth.proactive=false}, the

@@ -13,7 +13,7 @@ import jakarta.json.JsonReader;
 import jakarta.json.JsonWriter;
 import jakarta.json.stream.JsonGenerator;
 
-import io.idempotent.internal.bridge.CurrentCall;
+import io.idempotent.internal.operator.CurrentCall;
 import io.idempotent.jaxrs.internal.problem.ProblemDocument;
 
 /** Writes what an operator sees before a decision: the call as it is now, and the result that a retry would get. */

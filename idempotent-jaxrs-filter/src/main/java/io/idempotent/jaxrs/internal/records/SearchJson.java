@@ -6,9 +6,9 @@ import java.util.List;
 
 import jakarta.json.JsonObject;
 
-import io.idempotent.internal.bridge.SearchResult;
-import io.idempotent.internal.bridge.SearchResult.Gap;
-import io.idempotent.internal.bridge.SearchResult.Reason;
+import io.idempotent.internal.operator.SearchResult;
+import io.idempotent.internal.operator.SearchResult.Gap;
+import io.idempotent.internal.operator.SearchResult.Reason;
 import io.idempotent.jaxrs.internal.problem.ProblemDocument;
 
 /** Writes the result of a search by a part of a key, and explains what that search has left out. */

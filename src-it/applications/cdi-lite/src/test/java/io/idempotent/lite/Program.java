@@ -18,7 +18,7 @@ import jakarta.inject.Inject;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Idempotent;
 import io.idempotent.WhenSucceeded;
-import io.idempotent.internal.cdi.lookup.CdiLookup;
+import io.idempotent.internal.declaration.CdiLookup;
 import io.idempotent.spi.TenantResolver;
 
 /** A program whose guards hold. */

@@ -5,8 +5,8 @@ package io.idempotent.it.bench;
 import java.util.ArrayList;
 
 import io.idempotent.internal.bridge.Bridge;
-import io.idempotent.internal.monitoring.ConsoleData;
-import io.idempotent.internal.bridge.SearchResult;
+import io.idempotent.internal.operator.ConsoleData;
+import io.idempotent.internal.operator.SearchResult;
 
 /** Measures the console's search by a part of a key, on PostgreSQL, for a part that three of many records have. */
 final class SearchPart implements Part {

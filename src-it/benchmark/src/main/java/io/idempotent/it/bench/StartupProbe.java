@@ -12,9 +12,9 @@ import java.util.Set;
 
 import com.sun.management.ThreadMXBean;
 import io.idempotent.Idempotent;
-import io.idempotent.internal.cdi.check.Components;
-import io.idempotent.internal.cdi.check.InterceptionCheck;
-import io.idempotent.internal.cdi.check.ScannedArchive;
+import io.idempotent.internal.check.Components;
+import io.idempotent.internal.check.InterceptionCheck;
+import io.idempotent.internal.check.ScannedArchive;
 import io.idempotent.internal.support.settings.Findings;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.SettingsReader;

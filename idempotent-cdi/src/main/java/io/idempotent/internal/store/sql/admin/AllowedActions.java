@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 
 import io.idempotent.WhenSucceeded;
-import io.idempotent.internal.bridge.CurrentCall.Action;
+import io.idempotent.internal.operator.CurrentCall.Action;
 import io.idempotent.internal.protocol.operation.Operation;
 
 /** Chooses the actions that the console offers for a row. {@link SqlRecords} checks each again when it is taken. */

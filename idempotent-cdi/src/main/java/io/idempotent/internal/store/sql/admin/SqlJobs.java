@@ -23,8 +23,8 @@ import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.Sql.Locks;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
-import io.idempotent.internal.support.timer.FixedPeriod;
-import io.idempotent.internal.support.timer.Period;
+import io.idempotent.internal.value.schedule.FixedPeriod;
+import io.idempotent.internal.value.schedule.Period;
 
 /**
  * Reads the rows of periodic jobs. A job reuses one row for each key, so that row describes its last run. Thread-safe.

@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.dialect;
 
+import io.idempotent.internal.store.sql.innodb.MySqlClaim;
+import io.idempotent.internal.store.sql.standard.StandardDialect;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

@@ -5,7 +5,7 @@ package io.idempotent.internal.store.sql.schema;
 import java.util.Optional;
 import java.util.function.Function;
 
-import io.idempotent.internal.cdi.lookup.CdiLookup;
+import io.idempotent.internal.declaration.CdiLookup;
 import io.idempotent.internal.store.sql.Dialect;
 import io.idempotent.internal.store.sql.SqlFixture;
 import io.idempotent.internal.store.sql.dialect.Dialects;

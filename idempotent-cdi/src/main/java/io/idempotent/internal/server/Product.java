@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.server;
+
+import io.idempotent.internal.support.settings.ServerLookup;
+import java.lang.reflect.Field;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+import io.idempotent.internal.support.settings.Message;
+import io.idempotent.internal.support.settings.Problem;
+import io.idempotent.internal.support.settings.Warnings;
+
+/**
+ * An optional product whose classes or members the library looks up by name. If the product is present and such a name
+ * is gone, a check or a workaround is off, and this class warns of that once. This class is thread-safe.
+ *
+ * <p>Products: any, for example Quarkus 3.33. Test: {@code ChangedProductsTest}.
+ *
+ * @param name the product's name, under which the warning can be suppressed
+ * @param consequence what follows for the application if a name is gone, as a clause
+ */
+public record Product(String name, String consequence) {
+    private static final Set<Product> REPORTED = ConcurrentHashMap.newKeySet();
+
+    /** Warns that the product lacks a class or member. The caller has already found that the product is present. */
+    public void warnOfMissing(String missing) {
+        if (REPORTED.add(this)) {
+            Warnings.log(
+                    new Problem(
+                            Message.NAME_MISSING_IN_PRODUCT,
+                            name,
+                            "this version has no " + missing + ", so " + consequence
+                                    + "; use a server version that docs/operations/servers.md lists, or a newer version of this library"));
+        }
+    }
+
+    /**
+     * Warns if the product is present, and lacks one of the names.
+     *
+     * @param marker a class that shows the product's presence. Its class loader must find the names, because a server
+     *     may hide them from the application
+     * @param names the names of classes, or of public methods in the form {@code class#method}
+     */
+    public void expect(ClassLoader application, String marker, List<String> names) {
+        ServerLookup.findClass(marker, application)
+                .ifPresent(present -> names.stream()
+                        .filter(each -> !exists(each, present.getClassLoader()))
+                        .findFirst()
+                        .ifPresent(this::warnOfMissing));
+    }
+
+    private static boolean exists(String name, ClassLoader loader) {
+        String[] classAndMethod = name.split("#", 2);
+        return ServerLookup.findClass(classAndMethod[0], loader)
+                .filter(type -> classAndMethod.length == 1 || hasMethod(type, classAndMethod[1]))
+                .isPresent();
+    }
+
+    private static boolean hasMethod(Class<?> type, String name) {
+        try {
+            return Stream.of(type.getMethods())
+                    .anyMatch(method -> method.getName().equals(name));
+        } catch (LinkageError unusable) {
+            return false;
+        }
+    }
+
+    /** Calls a public method without parameters. */
+    public static Object call(Object target, String method) throws ReflectiveOperationException {
+        return target.getClass().getMethod(method).invoke(target);
+    }
+
+    /** Reads a field of any visibility. */
+    public static Object read(Object owner, String field) throws ReflectiveOperationException {
+        return findField(owner.getClass(), field).get(owner);
+    }
+
+    /** Returns an accessible field of the class, or of a superclass. */
+    public static Field findField(Class<?> type, String name) throws NoSuchFieldException {
+        try {
+            Field field = type.getDeclaredField(name);
+            field.setAccessible(true);
+            return field;
+        } catch (NoSuchFieldException notHere) {
+            if (type.getSuperclass() == null) {
+                throw notHere;
+            }
+            return findField(type.getSuperclass(), name);
+        }
+    }
+}

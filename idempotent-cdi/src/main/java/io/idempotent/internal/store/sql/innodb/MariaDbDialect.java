@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Idempotent for Jakarta EE authors
+package io.idempotent.internal.store.sql.innodb;
+
+import io.idempotent.internal.store.sql.standard.StandardDialect;
+import io.idempotent.internal.store.sql.standard.OldestVersion;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import io.idempotent.internal.store.sql.Insertion;
+import io.idempotent.internal.store.sql.Session;
+import io.idempotent.internal.store.sql.SqlOptions;
+import io.idempotent.internal.store.sql.Undo;
+import io.idempotent.internal.store.sql.statement.Parameters;
+import io.idempotent.internal.store.sql.statement.Sql;
+import io.idempotent.internal.store.sql.statement.Sql.Locks;
+import io.idempotent.internal.store.sql.statement.SqlStatement;
+import io.idempotent.spi.Owner;
+
+/** The dialect for MariaDB 10.6 and later, which can set timeouts for a single statement. */
+public final class MariaDbDialect extends InnoDbDialect {
+    /**
+     * Inserts the rows without waiting for a lock. IGNORE skips duplicates. If it skips a row because of another error,
+     * that error appears when the row's call tries alone.
+     */
+    private static final Sql RESERVE_GROUP = Sql.of(Locks.NONE, """
+            INSERT IGNORE INTO {reservation} ({call_columns} state, attempt, reserved_at, lease_until, expires_at)
+            VALUES ({call_values} 'P', {first_attempt}, {reserved_times}) RETURNING owner, id""");
+
+    /**
+     * Tries to end an XA branch that does not exist. That always fails and changes nothing, but the error shows the
+     * session's state: "unknown XID" (1397) in an active branch, and "wrong state" (1399) anywhere else. The server
+     * handles the error itself, because the driver would log it as a warning.
+     */
+    private static final String IS_IN_XA_BRANCH = """
+            BEGIN NOT ATOMIC DECLARE EXIT HANDLER FOR 1397 SELECT 1; DECLARE EXIT HANDLER FOR 1399 SELECT 0; \
+            XA END 'idempotent'; END""";
+
+    /** The statements with which a claim inserts its row. They must not wait for another transaction. */
+    private static final List<Sql> CLAIMS = List.of(
+            SqlStatement.CLAIM,
+            MariaDbBatch.INSERT_RETURNING,
+            MySqlClaim.INSERT,
+            InnoDbRowClaims.SET_DIGEST_AND_RETIRE);
+
+    private static final int SYNTAX_ERROR = 1064;
+
+    public MariaDbDialect() {
+        super("idle_transaction_timeout", "LOCK IN SHARE MODE NOWAIT");
+    }
+
+    /** The server reports each change of the level to MariaDB's own driver. */
+    @Override
+    public boolean tracksIsolation(Connection connection) throws SQLException {
+        DatabaseMetaData about = connection.getMetaData();
+        int major = about.getDriverMajorVersion();
+        return about.getDriverName().startsWith("MariaDB")
+                && (major > 3 || (major == 3 && about.getDriverMinorVersion() >= 5));
+    }
+
+    @Override
+    protected OldestVersion oldestVersion() {
+        return new OldestVersion("MariaDB", 10, 6);
+    }
+
+    @Override
+    public Map<String, String> expressions(SqlOptions options) {
+        Map<String, String> expressions = new HashMap<>(super.expressions(options));
+        expressions.put("lock_seconds", String.valueOf(lockSeconds(options)));
+        expressions.put("statement_seconds", String.valueOf(options.statementSeconds()));
+        return expressions;
+    }
+
+    /**
+     * Prefixes the statement with a clause that sets its lock timeout and statement timeout. Returns empty for a
+     * statement that can take several locks. The transaction of such a statement also needs a timeout for being idle,
+     * which only a session setting can provide.
+     */
+    @Override
+    public Optional<String> withTimeouts(Sql statement, String template) {
+        String seconds = statement.equals(RESERVE_GROUP) ? "0" : "{lock_seconds}";
+        return statement.locks() == Locks.SEVERAL ? Optional.empty() : Optional.of(withLockWait(seconds, template));
+    }
+
+    @Override
+    public String templateInCallers(Sql statement) {
+        if (CLAIMS.contains(statement)) {
+            return withLockWait("0", statement.template());
+        }
+        return statement.equals(ADD_EXPIRED_LEASE) || statement.equals(SqlStatement.DISCARD)
+                ? withLockWait("1", statement.template())
+                : statement.template();
+    }
+
+    /**
+     * Prefixes a statement with a SET STATEMENT clause that sets a lock timeout and a statement timeout. The JDBC query
+     * timeout has no effect on such a statement: the driver implements it with its own SET STATEMENT clause, which this
+     * one overrides. Without max_statement_time here, the statement would therefore wait a day for a locked table.
+     */
+    private static String withLockWait(String seconds, String template) {
+        return "SET STATEMENT innodb_lock_wait_timeout = " + seconds + ", max_statement_time = {statement_seconds} FOR "
+                + template;
+    }
+
+    /** Asks the server, because MariaDB's driver does not track XA branches. The statement touches no table. */
+    @Override
+    public boolean isInXaBranch(Connection connection) throws SQLException {
+        try {
+            return query(connection, IS_IN_XA_BRANCH).equals("1");
+        } catch (SQLException failure) {
+            // A session with sql_mode=ORACLE has another syntax for blocks.
+            if (failure.getErrorCode() == SYNTAX_ERROR) {
+                return false;
+            }
+            throw failure;
+        }
+    }
+
+    @Override
+    List<Map.Entry<Owner, Insertion>> insertGroup(Session session, List<Parameters> rows) throws SQLException {
+        return session.insertAll(RESERVE_GROUP, StandardDialect::inserted, rows);
+    }
+
+    @Override
+    InnoDbBatch newBatch(Session session) {
+        return new MariaDbBatch(this, session);
+    }
+
+    @Override
+    protected List<Sql> ownStatements() {
+        return Stream.concat(super.ownStatements().stream(), Stream.of(MariaDbBatch.INSERT_RETURNING))
+                .toList();
+    }
+
+    /** Changes nothing, because on MariaDB the statements of a claim set their own lock timeouts. */
+    @Override
+    public Undo disableLockWaits(Connection connection) {
+        return Undo.NOTHING;
+    }
+}
