@@ -18,7 +18,7 @@ import jakarta.ws.rs.ext.Provider;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.InDoubtException;
-import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.cdi.HttpBridge;
 import io.idempotent.jaxrs.internal.problem.ProblemDocument;
 import io.idempotent.jaxrs.internal.problem.Rejections;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +74,7 @@ public class IdempotencyExceptionMapper implements ExceptionMapper<IdempotencyEx
      * behind a proxy does not know its public host name.
      */
     private String problemBase() {
-        return CDI.current().select(Bridge.class).get().settings().problemBase().orElseGet(() -> {
+        return CDI.current().select(HttpBridge.class).get().settings().problemBase().orElseGet(() -> {
             UriInfo present = address;
             return (present == null ? "/" : present.getBaseUri().getRawPath()) + ProblemDocument.PATH;
         });

@@ -10,7 +10,7 @@ import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.FeatureContext;
 import jakarta.ws.rs.core.Response;
 
-import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.cdi.HttpBridge;
 import io.idempotent.jaxrs.internal.provider.LeavesEntity;
 import io.idempotent.jaxrs.internal.replay.Resource;
 import io.idempotent.jaxrs.internal.replay.ResponsePipeline;
@@ -30,7 +30,7 @@ final class RollbackFilters {
 
     private RollbackFilters() {}
 
-    static void register(Resource resource, Bridge bridge, FeatureContext context) {
+    static void register(Resource resource, HttpBridge bridge, FeatureContext context) {
         if (bridge.isTransactional(resource.method(), resource.type())
                 && !context.getConfiguration().isRegistered(BeforeMethod.class)) {
             context.register(new BeforeMethod(resource, bridge));
@@ -45,9 +45,9 @@ final class RollbackFilters {
     @Priority(ResponsePipeline.INNERMOST - 2)
     private static final class BeforeMethod implements ContainerRequestFilter {
         private final Resource resource;
-        private final Bridge bridge;
+        private final HttpBridge bridge;
 
-        BeforeMethod(Resource resource, Bridge bridge) {
+        BeforeMethod(Resource resource, HttpBridge bridge) {
             this.resource = resource;
             this.bridge = bridge;
         }

@@ -12,7 +12,7 @@ import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 
 import io.idempotent.internal.check.TransactionalResource;
-import io.idempotent.internal.feature.http.RollbackCheck;
+import io.idempotent.internal.cdi.request.RollbackCheck;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -42,7 +42,7 @@ public final class ReachedCode {
 
     /**
      * Returns the classes that the selected methods use, directly or through other classes of the application. This
-     * implements {@link io.idempotent.internal.bridge.Bridge#classesUsedBy}.
+     * implements {@code HttpBridge.classesUsedBy}.
      */
     public static Set<String> from(Class<?> type, Predicate<String> methods) {
         return type.getClassLoader() == null ? Set.of() : new ReachedCode(type).collectFrom(methods);

@@ -21,7 +21,7 @@ import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyContext;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.internal.bridge.AnswerFormat;
-import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.cdi.HttpBridge;
 import io.idempotent.internal.server.quarkus.Quarkus;
 import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.tx.ContainerTransactions;
@@ -67,7 +67,7 @@ public interface RetainedBeans {
         @Inject
         void ofLibrary(
                 Instance<AfterCommitTasks> tasks,
-                Instance<Bridge> bridge,
+                Instance<HttpBridge> bridge,
                 Instance<AnswerFormat> responses,
                 Instance<ContainerTransactions> transactions,
                 Instance<DocumentNumbers> numbers,

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
 /**
- * Looks up the application's beans and JNDI resources, for the deployment checks and for the running library.
+ * Reads what the application declares, for the checks, the features and the wiring.
  *
- * <p>Internal: may change any day.
+ * <p>A {@code BeanMethod} is an annotated method, of which {@code DefinitionReader} makes a {@code Definition}. A check
+ * compares both with the {@code DeploymentContext}, and writes what it finds to a {@code ProblemReport}.
+ * {@code CdiLookup} finds the application's beans.
  */
 @NullMarked
 package io.idempotent.internal.declaration;

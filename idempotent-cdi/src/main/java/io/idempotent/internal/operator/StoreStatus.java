@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-import io.idempotent.internal.store.doubt.InDoubtRecords;
 import io.idempotent.internal.protocol.store.CustomStore;
 import io.idempotent.spi.Monitoring.InDoubt;
 import io.idempotent.spi.Monitoring.State;
@@ -68,9 +67,5 @@ public interface StoreStatus {
                 return store.health().probe() ? State.UP : State.DOWN;
             }
         };
-    }
-
-    static StoreStatus of(InDoubtRecords records) {
-        return records::operations;
     }
 }

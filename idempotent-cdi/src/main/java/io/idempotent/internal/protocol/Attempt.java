@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol;
 
+import io.idempotent.internal.protocol.operation.FailureType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -19,7 +20,6 @@ import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.protocol.operation.TimeoutClassifier;
 import io.idempotent.internal.protocol.operation.TransactionRules;
 import io.idempotent.internal.protocol.AttemptState.Ownership;
-import io.idempotent.internal.protocol.CallState.FailureType;
 import io.idempotent.internal.protocol.CompletionDecision.Action;
 import io.idempotent.internal.support.settings.Warnings;
 import io.idempotent.internal.value.outcome.OutcomeFormat;

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol;
 
+import io.idempotent.internal.protocol.operation.FailureType;
 import java.util.Optional;
 
 import io.idempotent.IdempotencyEvent.Outcome;
@@ -9,7 +10,6 @@ import io.idempotent.OnErrorStatus;
 import io.idempotent.Recovery;
 import io.idempotent.internal.bridge.PendingAnswer;
 import io.idempotent.internal.protocol.AttemptState.Ownership;
-import io.idempotent.internal.protocol.CallState.FailureType;
 import io.idempotent.internal.protocol.CompletionDecision.Action;
 import io.idempotent.internal.protocol.CompletionDecision.CallerResult;
 import io.idempotent.internal.protocol.CompletionDecision.CommitStep;

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol;
 
+import io.idempotent.internal.protocol.operation.FailureType;
 import java.util.Optional;
 
 import io.idempotent.AlreadySucceededException;
@@ -101,13 +102,13 @@ final class EndingWarnings {
                 && state.transaction().scope() == Scope.OWN
                 && !state.method().runs().isNotDone()
                 && state.call() instanceof CallState.Threw threw
-                && threw.type() == CallState.FailureType.REPLAYED
+                && threw.type() == FailureType.REPLAYED
                 && threw.rollsBack();
     }
 
     private static boolean isIntended(Attempt attempt, CallState exit) {
         return exit instanceof CallState.Threw threw
-                ? threw.type() == CallState.FailureType.MEANT_TO_COMMIT
+                ? threw.type() == FailureType.MEANT_TO_COMMIT
                 : attempt.policy().onErrorStatus() == OnErrorStatus.COMMIT;
     }
 }

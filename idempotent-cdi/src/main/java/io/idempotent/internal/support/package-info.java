@@ -3,13 +3,8 @@
 /**
  * Provides what all other groups use, and knows nothing of the protocol.
  *
- * <p>{@code settings} reads the settings and reports problems, {@code platform} has the workarounds for servers,
- * {@code background} runs work beside the calls, {@code timer} reads the schedules of timers, and {@code types} has the
- * reflection.
- *
- * <p>This group may use no other group.
- *
- * <p>Internal: may change any day.
+ * <p>{@code settings} reads the settings and reports problems, {@code background} runs work beside the calls, and
+ * {@code types} has the reflection.
  */
 @NullMarked
 package io.idempotent.internal.support;

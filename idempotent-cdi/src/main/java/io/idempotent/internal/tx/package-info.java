@@ -9,8 +9,6 @@
  * of {@code ContainerTransactions}. It wraps those calls in {@code CallingComponent}, which applies the workarounds of
  * {@code PayaraComponents} on the servers that need them.
  *
- * <p>This group may use {@code protocol} and {@code support}.
- *
  * <p>Internal: may change any day.
  */
 @NullMarked

@@ -5,10 +5,6 @@
  *
  * <p>{@code key} turns arguments into a digest and a fingerprint. {@code outcome} writes and reads what a retry gets,
  * and {@code result} serializes the method's result within an outcome.
- *
- * <p>This group may use {@code bridge} and {@code support}.
- *
- * <p>Internal: may change any day.
  */
 @NullMarked
 package io.idempotent.internal.value;

@@ -16,7 +16,7 @@ import io.idempotent.Idempotency;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyPart;
-import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.cdi.HttpBridge;
 import io.idempotent.internal.operator.ConsoleData;
 import io.idempotent.internal.operator.RecordDetails;
 import io.idempotent.internal.operator.SearchResult;
@@ -48,7 +48,7 @@ class SearchByKeyPartTest {
     @Parameter
     TestDatabase database;
 
-    private final ConsoleData console = application.bean(Bridge.class).console();
+    private final ConsoleData console = application.bean(HttpBridge.class).console();
     private final Shop shop = application.bean(Shop.class);
 
     public record Line(String order, LocalDate day) {}

@@ -2,13 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol;
 
+import io.idempotent.internal.protocol.operation.FailureType;
 import java.util.Optional;
 
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.OnErrorStatus;
 import io.idempotent.Recovery;
 import io.idempotent.internal.bridge.PendingAnswer.Kind;
-import io.idempotent.internal.protocol.CallState.FailureType;
 import io.idempotent.internal.protocol.CompletionDecision.Action;
 import io.idempotent.internal.protocol.CompletionDecision.CommitStep;
 import io.idempotent.internal.protocol.ResponseState.Response;

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol;
 
+import io.idempotent.internal.protocol.operation.FailureType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.OnErrorStatus;
 import io.idempotent.Recovery;
 import io.idempotent.internal.bridge.PendingAnswer.Kind;
-import io.idempotent.internal.protocol.CallState.FailureType;
 import io.idempotent.internal.protocol.CompletionDecision.Action;
 import io.idempotent.internal.protocol.CompletionDecision.CallerResult;
 import io.idempotent.internal.protocol.CompletionDecision.CommitStep;

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol;
 
+import io.idempotent.internal.protocol.operation.FailureType;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -15,7 +16,6 @@ import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.Recovery;
 import io.idempotent.internal.bridge.PendingAnswer.Kind;
 import io.idempotent.internal.protocol.AttemptState.Ownership;
-import io.idempotent.internal.protocol.CallState.FailureType;
 import io.idempotent.internal.protocol.CompletionDecision.Action;
 import io.idempotent.internal.protocol.CompletionDecision.CommitStep;
 import io.idempotent.internal.protocol.ResponseState.Response;

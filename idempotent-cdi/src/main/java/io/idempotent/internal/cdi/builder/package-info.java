@@ -2,11 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 /**
  * Runs the operations that an application defines with an {@code OperationBuilder} instead of an annotation.
- *
- * <p>{@code OperationBuilders} creates a {@code DefinedOperation}, which runs single calls itself, and passes lists to
- * a {@code Batch}.
- *
- * <p>Internal: may change any day.
+ * {@code OperationBuilders} creates a {@code DefinedOperation}, which runs single calls itself, and passes lists to a
+ * {@code Batch}.
  */
 @NullMarked
 package io.idempotent.internal.cdi.builder;

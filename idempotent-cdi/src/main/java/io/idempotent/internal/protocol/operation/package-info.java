@@ -8,8 +8,7 @@
  * definition with its store, its result format and its {@code TransactionRules}, and is resolved once. A {@code Call}
  * is an operation with one key, and builds the reservation and the completion that the store receives. The other
  * classes each decide one thing: {@code AsyncCommit} decides whether
- * reservations wait for the disk, {@code TimeoutClassifier} whether work may still be running after an exception, and
- * {@code ApplicationExceptions} how EJB treats an exception.
+ * reservations wait for the disk, and {@code TimeoutClassifier} whether work may still be running after an exception.
  *
  * <p>Internal: may change any day.
  */

@@ -131,7 +131,7 @@ public interface StatementDialect {
     Undo setQueryTimeout(Session session, Statement statement, NamedSql sql) throws SQLException;
 
     /**
-     * Runs and commits a single statement, for example {@link #reserve}, outside the caller's transaction. A dialect
+     * Runs and commits a single statement, for example {@link ClaimDialect#reserve}, outside the caller's transaction. A dialect
      * uses auto-commit mode for this if its timeouts work in that mode.
      */
     default <T> T writeApart(Session.Runner runner, Session.SqlFunction<Session, T> work) throws Exception {

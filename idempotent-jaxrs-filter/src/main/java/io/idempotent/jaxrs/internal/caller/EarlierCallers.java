@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import jakarta.ws.rs.container.ContainerRequestContext;
 
 import io.idempotent.IdempotencyException;
-import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.cdi.HttpBridge;
 
 /**
  * Describes a request's caller as the releases before 2.0 did. They stored the digest of one of these texts inside a
@@ -36,7 +36,7 @@ public final class EarlierCallers {
      * @param digest computes the digest that a record has of a text
      */
     public static List<String> describe(
-            ContainerRequestContext request, String operation, Bridge bridge, UnaryOperator<String> digest) {
+            ContainerRequestContext request, String operation, HttpBridge bridge, UnaryOperator<String> digest) {
         Credentials credentials = new Credentials(request);
         String query = request.getUriInfo().getRequestUri().getRawQuery();
         String login =
@@ -59,7 +59,7 @@ public final class EarlierCallers {
     }
 
     /** Returns the caller's name, "" for a guest, or empty for a user without a name, who is not taken for a guest. */
-    private static Optional<String> resolveName(Credentials credentials, String operation, Bridge bridge) {
+    private static Optional<String> resolveName(Credentials credentials, String operation, HttpBridge bridge) {
         Optional<Principal> user = Optional.empty();
         try {
             user = credentials.principal();
@@ -72,7 +72,7 @@ public final class EarlierCallers {
         }
     }
 
-    private static String resolveNameOrEmpty(Optional<Principal> user, String operation, Bridge bridge) {
+    private static String resolveNameOrEmpty(Optional<Principal> user, String operation, HttpBridge bridge) {
         try {
             return bridge.sender(operation, user);
         } catch (IdempotencyException withoutName) {

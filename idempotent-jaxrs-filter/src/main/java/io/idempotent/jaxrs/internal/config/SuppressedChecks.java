@@ -3,7 +3,6 @@
 package io.idempotent.jaxrs.internal.config;
 
 import io.idempotent.internal.support.settings.Configuration;
-import io.idempotent.jaxrs.internal.platform.Reflection;
 import java.util.Optional;
 
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -11,7 +10,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 /** Reads {@code idempotent.suppress-checks}, also in a JAX-RS client that lacks the core jar or a configuration. */
 public final class SuppressedChecks {
     private static final String SETTING = "idempotent.suppress-checks";
-    private static final boolean HAS_CORE_JAR = Reflection.type("io.idempotent.Idempotent", SuppressedChecks.class).isPresent();
+    private static final boolean HAS_CORE_JAR = OptionalClasses.find("io.idempotent.Idempotent", SuppressedChecks.class).isPresent();
 
     private SuppressedChecks() {}
 

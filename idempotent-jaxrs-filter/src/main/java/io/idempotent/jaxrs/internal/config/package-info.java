@@ -2,7 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 
 /**
- * Reads the one setting that this module also needs without the core jar.
+ * Finds optional classes, and reads the one setting that this module also needs without the core jar.
  *
  * <p>Internal: may change any day.
  */

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.platform;
 
+import io.idempotent.jaxrs.internal.config.OptionalClasses;
 import java.util.function.BooleanSupplier;
 
 import jakarta.annotation.Priority;
@@ -28,7 +29,7 @@ final class HelidonShutdownFilter implements ContainerRequestFilter {
     }
 
     static void register(FeatureContext context, BooleanSupplier rejects) {
-        Reflection.type("io.helidon.microprofile.server.ServerCdiExtension", HelidonShutdownFilter.class)
+        OptionalClasses.find("io.helidon.microprofile.server.ServerCdiExtension", HelidonShutdownFilter.class)
                 .ifPresent(helidon -> context.register(new HelidonShutdownFilter(rejects)));
     }
 

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.platform;
 
+import io.idempotent.jaxrs.internal.config.OptionalClasses;
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.List;
@@ -50,7 +51,7 @@ public final class JacksonViews {
     private static Optional<Class<?>> injectorIn(String root, Class<?> resource) {
         String name = root + ".cfg.ObjectWriterInjector";
         JACKSON.expect(resource.getClassLoader(), root + ".base.ProviderBase", List.of(name));
-        return Reflection.type(name, resource);
+        return OptionalClasses.find(name, resource);
     }
 
     /**

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.platform;
 
+import io.idempotent.jaxrs.internal.config.OptionalClasses;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,7 @@ public final class LazyAuthentication {
      */
     private static final String ASSOCIATION = "io.quarkus.security.identity.CurrentIdentityAssociation";
 
-    private static final Optional<Class<?>> ASSOCIATION_TYPE = Reflection.type(ASSOCIATION, LazyAuthentication.class);
+    private static final Optional<Class<?>> ASSOCIATION_TYPE = OptionalClasses.find(ASSOCIATION, LazyAuthentication.class);
 
     private LazyAuthentication() {}
 

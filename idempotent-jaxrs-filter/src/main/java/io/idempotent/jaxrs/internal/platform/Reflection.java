@@ -52,14 +52,6 @@ public final class Reflection {
         }
     }
 
-    public static Optional<Class<?>> type(String name, Class<?> neighbour) {
-        try {
-            return Optional.of(Class.forName(name, false, neighbour.getClassLoader()));
-        } catch (ClassNotFoundException | LinkageError absent) {
-            return Optional.empty();
-        }
-    }
-
     static <T> T proxy(Class<T> type, InvocationHandler calls) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
     }

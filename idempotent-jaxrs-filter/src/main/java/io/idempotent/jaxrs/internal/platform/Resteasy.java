@@ -12,7 +12,7 @@ import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.core.FeatureContext;
 import jakarta.ws.rs.ext.Providers;
 
-import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.cdi.HttpBridge;
 import org.jspecify.annotations.Nullable;
 
 /** Workarounds for RESTEasy, the runtime of WildFly and Open Liberty. */
@@ -45,7 +45,7 @@ public final class Resteasy {
     }
 
     private static List<Class<?>> findIdempotentImplementations(Class<?> contract) {
-        Bridge bridge = CDI.current().select(Bridge.class).get();
+        HttpBridge bridge = CDI.current().select(HttpBridge.class).get();
         return bridge.guardedClasses().stream()
                 .filter(contract::isAssignableFrom)
                 .toList();

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.platform;
 
+import io.idempotent.jaxrs.internal.config.OptionalClasses;
 import java.util.Optional;
 
 /**
@@ -10,7 +11,7 @@ import java.util.Optional;
  */
 @Workaround(product = "Quarkus, and Helidon", versions = "3.33, and 4.2", test = "ServerSuite#lateForm")
 public final class Servlets {
-    private static final boolean IS_PRESENT = Reflection.type("jakarta.servlet.http.HttpServletRequest", Servlets.class).isPresent();
+    private static final boolean IS_PRESENT = OptionalClasses.find("jakarta.servlet.http.HttpServletRequest", Servlets.class).isPresent();
 
     private Servlets() {}
 

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.platform;
 
+import io.idempotent.jaxrs.internal.config.OptionalClasses;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.RuntimeType;
 import jakarta.ws.rs.core.Configuration;
@@ -62,7 +63,7 @@ public final class TransactionMappers {
      * the class, and with isolated class loading only Jersey does.
      */
     private static boolean isPresent(FeatureContext context) {
-        return Reflection.type(MAPPER, TransactionMappers.class).isPresent()
-                || Reflection.type(MAPPER, context.getClass()).isPresent();
+        return OptionalClasses.find(MAPPER, TransactionMappers.class).isPresent()
+                || OptionalClasses.find(MAPPER, context.getClass()).isPresent();
     }
 }

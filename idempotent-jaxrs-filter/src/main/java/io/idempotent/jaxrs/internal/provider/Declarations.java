@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 import jakarta.ws.rs.ext.Provider;
 
-import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.cdi.HttpBridge;
 import io.idempotent.jaxrs.RepeatableProvider;
 import io.idempotent.jaxrs.internal.platform.GeneratedClasses;
 import io.idempotent.jaxrs.internal.platform.Runtimes;
@@ -25,7 +25,7 @@ import io.idempotent.jaxrs.internal.platform.Runtimes;
 public final class Declarations {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
 
-    private final Bridge bridge;
+    private final HttpBridge bridge;
     private final Optional<String> archive;
     private final Map<Class<?>, Optional<Class<?>>> undeclared = new ConcurrentHashMap<>();
 
@@ -33,7 +33,7 @@ public final class Declarations {
     private record Reported(Set<Class<?>> providers) {}
 
     /** Creates the view of one resource class, whose archive has the application's own classes. */
-    public Declarations(Class<?> resource, Bridge bridge) {
+    public Declarations(Class<?> resource, HttpBridge bridge) {
         this.bridge = bridge;
         // An executable jar can have the platform's classes, too, and then says nothing about a class.
         this.archive =

@@ -9,7 +9,7 @@ import jakarta.enterprise.inject.spi.CDI;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.core.SecurityContext;
 
-import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.cdi.HttpBridge;
 import io.idempotent.jaxrs.internal.caller.Sender;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ public final class Operators {
      * @throws NotFoundException if no role is configured, or the caller does not have the role
      */
     public static String require(@Nullable SecurityContext caller) {
-        Bridge bridge = CDI.current().select(Bridge.class).get();
+        HttpBridge bridge = CDI.current().select(HttpBridge.class).get();
         Optional<String> role = bridge.settings().operatorsRole();
         Sender sender = Sender.of(caller);
         if (role.isEmpty() || !sender.isInRole(role.get())) {

@@ -8,21 +8,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.idempotent.KeyType;
-import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.cdi.HttpBridge;
 import io.idempotent.internal.support.settings.Binding;
 import io.idempotent.jaxrs.internal.replay.Resource;
 
 /** Knows whether an application has an operation with one-time tokens, and so needs their endpoint. Thread-safe. */
 public final class TokenOperations {
-    private final Bridge bridge;
+    private final HttpBridge bridge;
     private volatile boolean isFound;
     private volatile boolean areBeansSearched;
 
-    private TokenOperations(Bridge bridge) {
+    private TokenOperations(HttpBridge bridge) {
         this.bridge = bridge;
     }
 
-    public static TokenOperations of(Bridge bridge) {
+    public static TokenOperations of(HttpBridge bridge) {
         return bridge.shared(TokenOperations.class, () -> new TokenOperations(bridge));
     }
 

@@ -2,7 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.version;
 
-import io.idempotent.jaxrs.internal.platform.Reflection;
+import io.idempotent.jaxrs.internal.config.OptionalClasses;
 import java.util.Optional;
 
 import jakarta.enterprise.inject.build.compatible.spi.BuildCompatibleExtension;
@@ -30,6 +30,6 @@ public class VersionCheck implements BuildCompatibleExtension {
 
     /** Returns empty if there is no core jar, which a REST client does not need. */
     private static Optional<String> coreVersion() {
-        return Reflection.type("io.idempotent.Idempotent", VersionCheck.class).map(_ -> JarVersion.ofCoreJar());
+        return OptionalClasses.find("io.idempotent.Idempotent", VersionCheck.class).map(_ -> JarVersion.ofCoreJar());
     }
 }

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.token;
 
+import io.idempotent.internal.support.settings.HttpSettings;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -11,7 +12,7 @@ import java.util.function.Supplier;
 
 import jakarta.enterprise.inject.Instance;
 
-import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.cdi.HttpBridge;
 import io.idempotent.internal.support.settings.SettingsReader;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.TenantResolver;
@@ -26,16 +27,20 @@ class TenantSecretsTest {
     @SuppressWarnings("unchecked")
     private Tokens node() {
         TenantResolver resolver = () -> Optional.of(tenant.get());
+        HttpBridge bridge = new HttpBridge() {
+            @Override
+            public HttpSettings settings() {
+                return SettingsReader.read(_ -> Optional.empty()).http();
+            }
+
+            @Override
+            public Bytes secret(String name) {
+                return Bytes.of(tenant.get().repeat(8).getBytes(StandardCharsets.UTF_8));
+            }
+        };
         return new Tokens(
-                stub(
-                        Bridge.class,
-                        Map.of(
-                                "settings",
-                                () -> SettingsReader.read(name -> Optional.empty())
-                                        .http(),
-                                "secret",
-                                () -> Bytes.of(tenant.get().repeat(8).getBytes(StandardCharsets.UTF_8)))),
-                stub(Instance.class, Map.of("isUnsatisfied", () -> false, "get", () -> resolver)));
+                bridge,
+                stub(Instance.class, Map.of("isUnsatisfied", () -> false, "isAmbiguous", () -> false, "get", () -> resolver)));
     }
 
     private static <T> T stub(Class<T> type, Map<String, Supplier<?>> results) {

@@ -4,7 +4,7 @@ package io.idempotent.it.bench;
 
 import java.util.ArrayList;
 
-import io.idempotent.internal.bridge.Bridge;
+import io.idempotent.internal.cdi.HttpBridge;
 import io.idempotent.internal.operator.ConsoleData;
 import io.idempotent.internal.operator.SearchResult;
 
@@ -24,7 +24,7 @@ final class SearchPart implements Part {
             StoredRecords.fill(server, database, records);
             try (DurableApplication application = new DurableApplication(server, server.port(), database)) {
                 callThreeOperations(application.bean(IdempotentLedger.class));
-                measure(server, application.bean(Bridge.class).console())
+                measure(server, application.bean(HttpBridge.class).console())
                         .report(setting.report(), "A search of " + Series.number(records) + " records");
             }
         }

@@ -1,13 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
 /**
- * Describes when a job is due. A {@link Period} is what the job declares, and a {@link Schedule} is what its timer
- * reports.
- *
- * <p>{@link Schedulers} reads the schedule through {@code EjbTimers} or {@code QuarkusTriggers}, and works without
- * either API. Like the workarounds in {@code platform}, these classes name their products, versions and tests.
- *
- * <p>Internal: may change any day.
+ * Reads the schedule of a job's timer. {@code Schedulers} does so through {@code EjbTimers} or {@code QuarkusTriggers},
+ * and works without either API. Like the workarounds in {@code server}, these classes name their products, versions and
+ * tests.
  */
 @NullMarked
 package io.idempotent.internal.feature.job.timer;
