@@ -88,6 +88,11 @@ public final class StagedApplication {
         return new StagedApplication(StagedDatabase::new);
     }
 
+    /** Creates an application whose store claims keys, and can end the record of a job early. */
+    public static StagedApplication withJobRecords() {
+        return new StagedApplication(StagedJobStore::new);
+    }
+
     /** Returns the attempt whose method runs on the calling thread. */
     public Attempt attempt() {
         return innermost().orElseThrow();
@@ -187,7 +192,7 @@ public final class StagedApplication {
             AsyncCommit asyncCommit,
             TransactionRules rules) {
         Operation operation = call.operation();
-        return new Call(
+        Call copy = new Call(
                 new Operation(
                         operation.definition(),
                         operation.store(),
@@ -203,6 +208,7 @@ public final class StagedApplication {
                 call.digest(),
                 call.fingerprint(),
                 call.origin());
+        return new Call(copy.operation(), copy.key(), call.payload(), call.timing(), call.source());
     }
 
     /** Makes a call that fails between the outer and the inner interceptor, before the method is reached. */

@@ -35,9 +35,11 @@ public final class StagedDatabase extends StagedStore implements DatabaseStore, 
     public final StagedGuard guard = new StagedGuard();
     public final Map<Digest, ChildKeyUse> childKeyUses = new ConcurrentHashMap<>();
     public final List<Completion> restartedRetentions = new CopyOnWriteArrayList<>();
+    public final List<KeyHint> hintsOfClaims = new CopyOnWriteArrayList<>();
     public volatile Transition replyToChildKeyUse = Transition.APPLIED;
 
     public volatile Isolation isolation = Isolation.READ_COMMITTED;
+    public volatile Isolation isolationOfConnection = Isolation.READ_COMMITTED;
     public volatile boolean blocksFirstCall;
     public volatile boolean isCompletedInSnapshot = true;
 
@@ -79,6 +81,7 @@ public final class StagedDatabase extends StagedStore implements DatabaseStore, 
 
     @Override
     public Acquisition claim(Reservation reservation, Completion presumed, KeyHint hint) {
+        hintsOfClaims.add(hint);
         return claim(reservation, presumed);
     }
 
@@ -107,7 +110,7 @@ public final class StagedDatabase extends StagedStore implements DatabaseStore, 
 
     @Override
     public Isolation isolationOfTransaction() {
-        return Isolation.READ_COMMITTED;
+        return isolationOfConnection;
     }
 
     @Override

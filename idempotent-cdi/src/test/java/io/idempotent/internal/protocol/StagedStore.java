@@ -45,7 +45,7 @@ public class StagedStore implements IdempotencyStore {
 
     final List<Doubted> doubts = new CopyOnWriteArrayList<>();
     public final List<Hold> releases = new CopyOnWriteArrayList<>();
-    private final MemoryStore memory;
+    final MemoryStore memory;
     private final StagedTransactions transactions;
     private volatile boolean transactional;
     private volatile UnaryOperator<Acquisition> acquiring = UnaryOperator.identity();
