@@ -16,7 +16,7 @@ import io.idempotent.internal.support.settings.Problem;
  * Runs all checks that concern a bean class as a whole; {@link MethodCheck} has the checks for a single method.
  * A check returns an error only if an annotation certainly has no effect, and otherwise reports a warning. This class is not thread-safe.
  */
-public final class ClassChecks {
+final class ClassChecks {
 
     private final UninterceptedCalls calls;
     private final Collection<EnabledInterceptor> interceptors;
@@ -27,7 +27,7 @@ public final class ClassChecks {
      * Creates the checks from the names of all classes with idempotent methods and from all enabled interceptors of the
      * application.
      */
-    public ClassChecks(
+    ClassChecks(
             Set<String> idempotent,
             Collection<EnabledInterceptor> interceptors,
             boolean isArc,
@@ -39,7 +39,7 @@ public final class ClassChecks {
     }
 
     /** Returns the errors of a class that the checks at deployment have missed. */
-    public List<Problem> errorsOfMissed(Class<?> beanClass) {
+    List<Problem> errorsOfMissed(Class<?> beanClass) {
         return Modules.seeing(beanClass, () -> errors(beanClass));
     }
 

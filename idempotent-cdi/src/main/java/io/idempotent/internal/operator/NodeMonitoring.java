@@ -71,7 +71,7 @@ public final class NodeMonitoring implements Monitoring, Consumer<IdempotencyEve
     private final Map<String, Deque<Tally>> operations = new HashMap<>();
 
     /** The calls of one operation and minute, and how many of them had each outcome. */
-    public record Tally(Minute minute, Map<Outcome, Integer> outcomes) {}
+    record Tally(Minute minute, Map<Outcome, Integer> outcomes) {}
 
     /**
      * Creates an instance with empty counts. Calls are counted only if their events are passed to {@link #accept}.
@@ -162,7 +162,7 @@ public final class NodeMonitoring implements Monitoring, Consumer<IdempotencyEve
     }
 
     /** Changes the outcome of an operation's last replay, whose event had fired before its caller was rejected. */
-    public synchronized void recountReplayAsRejected(String operation) {
+    synchronized void recountReplayAsRejected(String operation) {
         Stream.ofNullable(operations.get(operations.containsKey(operation) ? operation : OTHERS))
                 .flatMap(Deque::stream)
                 .map(Tally::outcomes)
@@ -189,7 +189,7 @@ public final class NodeMonitoring implements Monitoring, Consumer<IdempotencyEve
     }
 
     /** Returns the minutes of {@link #lastHour}, each with a snapshot of its outcomes. */
-    public synchronized List<Tally> tallyLastHour() {
+    synchronized List<Tally> tallyLastHour() {
         Instant hourAgo = minute().minus(MINUTES, ChronoUnit.MINUTES);
         return operations.values().stream()
                 .flatMap(Deque::stream)

@@ -91,7 +91,7 @@ public final class Attempt {
         return policy;
     }
 
-    public InnerCalls innerCalls() {
+    InnerCalls innerCalls() {
         return innerCalls;
     }
 

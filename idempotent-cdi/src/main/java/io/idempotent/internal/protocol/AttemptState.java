@@ -31,7 +31,7 @@ public record AttemptState(
         ResponseState response,
         StoreState store) {
 
-    public static final AttemptState RESERVED = new AttemptState(
+    static final AttemptState RESERVED = new AttemptState(
             Ownership.RESERVED,
             new CallState.InProgress(Optional.empty()),
             new MethodState.NotStarted(),
@@ -61,7 +61,7 @@ public record AttemptState(
         return call instanceof CallState.InProgress && store instanceof StoreState.Open;
     }
 
-    public boolean mayStartMethod() {
+    boolean mayStartMethod() {
         return isInProgress() && !(method instanceof MethodState.Skipped);
     }
 
@@ -77,7 +77,7 @@ public record AttemptState(
     }
 
     /** Returns whether the method runs in this transaction or, if it is asynchronous, has started in it. */
-    public boolean isIn(Transaction found) {
+    boolean isIn(Transaction found) {
         return methodsTransaction() instanceof Active active
                 && active.transaction().equals(found);
     }
@@ -91,7 +91,7 @@ public record AttemptState(
     }
 
     /** Returns whether the method's transaction has rolled back, although the method has not called {@code markNotDone()}. */
-    public boolean isRolledBackUnasked() {
+    boolean isRolledBackUnasked() {
         return methodsTransaction().endedAs(End.ROLLED_BACK) && !method.runs().isNotDone();
     }
 
@@ -101,7 +101,7 @@ public record AttemptState(
         return new AttemptState(Ownership.CLAIMED, call, method, transaction, start, result, response, store);
     }
 
-    public AttemptState calledIn(Optional<Transaction> callersTransaction) {
+    AttemptState calledIn(Optional<Transaction> callersTransaction) {
         return with(new CallState.InProgress(callersTransaction));
     }
 
@@ -128,7 +128,7 @@ public record AttemptState(
         return mayStartMethod() ? with(method.started()) : this;
     }
 
-    public AttemptState methodSkipped() {
+    AttemptState methodSkipped() {
         return with(method.skipped());
     }
 
@@ -136,7 +136,7 @@ public record AttemptState(
         return onMethod(known -> known.returned(value, wasInterrupted));
     }
 
-    public AttemptState methodThrew(boolean timedOut) {
+    AttemptState methodThrew(boolean timedOut) {
         AttemptState next = onMethod(known -> known.threw(timedOut));
         return transaction instanceof Active active
                 ? next.with(new Active(active.transaction(), active.scope(), true))
@@ -151,11 +151,11 @@ public record AttemptState(
      * Returns whether the method is running and its caller is still waiting for it. Only during that time can the
      * method declare, with {@code markNotDone()}, that a retry must run it again.
      */
-    public boolean isMethodRunning() {
+    boolean isMethodRunning() {
         return isInProgress() && method instanceof MethodState.Running;
     }
 
-    public AttemptState markedNotDone() {
+    AttemptState markedNotDone() {
         return isMethodRunning() ? with(method.markedNotDone()) : this;
     }
 
@@ -176,11 +176,11 @@ public record AttemptState(
         return with(new Active(joined, scope, hasFailedRun)).with(new ResultState.None());
     }
 
-    public AttemptState runsWithoutTransaction() {
+    AttemptState runsWithoutTransaction() {
         return with(new TransactionState.None()).with(new ResultState.None());
     }
 
-    public AttemptState startsIn(Transaction joined, Scope scope) {
+    AttemptState startsIn(Transaction joined, Scope scope) {
         return isInProgress() ? withStart(new Active(joined, scope, false)) : this;
     }
 
@@ -194,7 +194,7 @@ public record AttemptState(
     }
 
     /** Records that the database does not confirm the commit that the transaction manager has reported. */
-    public AttemptState commitUnconfirmed() {
+    AttemptState commitUnconfirmed() {
         return with(new TransactionState.Ended(End.UNKNOWN, transaction.scope()));
     }
 
@@ -204,7 +204,7 @@ public record AttemptState(
         return with(result.written(entry));
     }
 
-    public AttemptState accepted(@Nullable Object value) {
+    AttemptState accepted(@Nullable Object value) {
         return with(new ResultState.Accepted(result.latest(), value));
     }
 
@@ -214,7 +214,7 @@ public record AttemptState(
 
     // The following methods record the events of the HTTP request.
 
-    public AttemptState calledByResource() {
+    AttemptState calledByResource() {
         return response instanceof ResponseState.NoRequest ? with(new ResponseState.OfCaller()) : this;
     }
 
@@ -236,7 +236,7 @@ public record AttemptState(
      * response is also ignored if it is sent while an asynchronous method still runs, for example after a timeout,
      * because it does not come from the method.
      */
-    public AttemptState responded(Response sent) {
+    AttemptState responded(Response sent) {
         if (response instanceof ResponseState.Unjoined unjoined) {
             return with(new ResponseState.Bypassed(unjoined.mode(), sent));
         }
@@ -252,7 +252,7 @@ public record AttemptState(
     // The following methods record the events of the store.
 
     /** Records that the calling thread is about to carry out an action, so that no other thread does so as well. */
-    public AttemptState performing(Action action) {
+    AttemptState performing(Action action) {
         return switch (action) {
             case WAIT -> this;
             case FINISH -> with(new StoreState.Finished((StoreState.Replied) store));
@@ -261,11 +261,11 @@ public record AttemptState(
         };
     }
 
-    public AttemptState serialized(ResultState serialized) {
+    AttemptState serialized(ResultState serialized) {
         return with(serialized).with(StoreState.OPEN);
     }
 
-    public AttemptState replied(Action action, StoreState.Reply reply) {
+    AttemptState replied(Action action, StoreState.Reply reply) {
         return with(new StoreState.Replied(action, reply));
     }
 

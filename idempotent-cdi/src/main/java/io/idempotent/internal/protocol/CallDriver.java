@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public abstract class CallDriver {
-    public final Supplier<Optional<Transaction>> transactions;
-    public final AttemptStack stack;
-    public final OutcomeRecorder recorder;
+    protected final Supplier<Optional<Transaction>> transactions;
+    protected final AttemptStack stack;
+    protected final OutcomeRecorder recorder;
     final Gate gate;
 
     private final EventPublisher events;
     private final Supplier<Optional<JoinedCalls>> joinedCalls;
 
-    public CallDriver(DriverContext context, Supplier<Optional<JoinedCalls>> joinedCalls) {
+    protected CallDriver(DriverContext context, Supplier<Optional<JoinedCalls>> joinedCalls) {
         this.transactions = context.transactions();
         this.gate = context.gate();
 
@@ -162,7 +162,7 @@ public abstract class CallDriver {
     }
 
     /** Runs the invocation, and reports its result or exception to the attempt, which may then end. */
-    public abstract @Nullable Object runAndRecord(Attempt attempt, Callable<? extends @Nullable Object> invocation)
+    protected abstract @Nullable Object runAndRecord(Attempt attempt, Callable<? extends @Nullable Object> invocation)
             throws Exception;
 
     /**
@@ -222,7 +222,7 @@ public abstract class CallDriver {
     }
 
     /** Reports to the attempt that the call has returned, and throws if the result must not reach the caller. */
-    public final void returned(Attempt attempt, Optional<Attempt> outer, @Nullable Object result) {
+    protected final void returned(Attempt attempt, Optional<Attempt> outer, @Nullable Object result) {
         CallState exit = attempt.returned(result);
         require(attempt, recorder.report(attempt, state -> state.exited(exit)).caller());
         outer.ifPresent(around -> around.innerCalls().returned(attempt));

@@ -47,7 +47,7 @@ public final class CommitCheck {
     private record Proof(Attempt attempt, Transaction transaction, Supplier<Transition> query) {}
 
     /** Creates a check that ignores the transaction {@code callers}, because that one ends after the check. */
-    public CommitCheck(OutcomeRecorder recorder, Optional<Transaction> callers) {
+    CommitCheck(OutcomeRecorder recorder, Optional<Transaction> callers) {
         this.recorder = recorder;
         this.callers = callers;
     }
@@ -93,7 +93,7 @@ public final class CommitCheck {
 
     /** Runs work that begins and ends the transaction, and then the check. An exception of the work takes precedence. */
     @SuppressWarnings("try") // The resource is only there to be closed.
-    public @Nullable Object after(Callable<? extends @Nullable Object> work) throws Exception {
+    @Nullable Object after(Callable<? extends @Nullable Object> work) throws Exception {
         isPending.set(true);
         try (AutoCloseable check = this::run) {
             return work.call();

@@ -44,7 +44,7 @@ public final class CommitPoint {
     private final OutcomeRecorder recorder;
     private final ResultWriter results;
 
-    public CommitPoint(Supplier<Optional<Transaction>> transactions, OutcomeRecorder recorder, ResultWriter results) {
+    CommitPoint(Supplier<Optional<Transaction>> transactions, OutcomeRecorder recorder, ResultWriter results) {
         this.transactions = transactions;
         this.recorder = recorder;
         this.results = results;
@@ -53,7 +53,7 @@ public final class CommitPoint {
     /**
      * Runs the rest of the call, and then records its outcome in the transaction, whether it has returned or thrown.
      */
-    public @Nullable Object around(Attempt attempt, Callable<? extends @Nullable Object> rest) throws Exception {
+    @Nullable Object around(Attempt attempt, Callable<? extends @Nullable Object> rest) throws Exception {
         AttemptState state = attempt.state();
         if (state.transaction().endedAs(End.COMMITTED)) {
             // An interceptor is retrying the whole transaction after an exception. But the transaction of the earlier
@@ -139,7 +139,7 @@ public final class CommitPoint {
      * placeholder that means "still running". Neither may become the final outcome of an unfinished method. So just
      * before such an early commit, the outcome is replaced by one that means "no result is available".
      */
-    public void guardPresumedSuccess(Attempt attempt) {
+    void guardPresumedSuccess(Attempt attempt) {
         AttemptState state = attempt.state();
         if (state.key() == Ownership.CLAIMED
                 && (attempt.outcomes().returnsNothing() || attempt.call().claimsProvisionally())
@@ -164,7 +164,7 @@ public final class CommitPoint {
      * Releases the claim of a call whose method never started. The transaction may still commit, and must not leave the
      * call recorded as done.
      */
-    public void withdrawIfSkipped(Attempt attempt) {
+    void withdrawIfSkipped(Attempt attempt) {
         if (attempt.state().key() != Ownership.CLAIMED || attempt.completion().isPresent()) {
             return;
         }

@@ -101,7 +101,7 @@ public record CompletionDecision(Action action, CallerResult caller, Optional<Ou
      * What the library does when the method has ended and its transaction is still open. That moment is called the
      * commit point.
      */
-    public enum CommitStep {
+    enum CommitStep {
         /** Write the method's result to the key's record. */
         WRITE_RESULT,
         /** Write the exception to the key's record. The write takes effect only if the container commits. */

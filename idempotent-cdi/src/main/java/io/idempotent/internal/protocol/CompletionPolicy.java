@@ -57,7 +57,7 @@ public record CompletionPolicy(
         boolean isToken,
         OnErrorStatus onErrorStatus) {
 
-    public CompletionDecision decide(AttemptState state) {
+    CompletionDecision decide(AttemptState state) {
         Action action = chooseAction(state);
         Optional<Outcome> event =
                 action == Action.FINISH ? Optional.of(chooseEvent(state, (Replied) state.store())) : Optional.empty();
@@ -92,7 +92,7 @@ public record CompletionPolicy(
      * @param exit the result or exception with which the call has reached the commit point
      * @param canCommit whether the transaction is still able to commit
      */
-    public CommitStep atCommitPoint(AttemptState state, CallState exit, boolean canCommit) {
+    CommitStep atCommitPoint(AttemptState state, CallState exit, boolean canCommit) {
         MethodState method = state.method();
         boolean isOwnResult = exit instanceof CallState.Returned && method instanceof MethodState.Returned;
         if (mustRollBack(state, exit, state.transaction().scope()) && (canCommit || isNotDone(state))) {
@@ -171,7 +171,7 @@ public record CompletionPolicy(
         return onErrorStatus == OnErrorStatus.ROLL_BACK && !reconciles() && asksForRetry(status);
     }
 
-    public static boolean asksForRetry(PendingAnswer.Kind status) {
+    static boolean asksForRetry(PendingAnswer.Kind status) {
         return status == PendingAnswer.Kind.NOT_DONE
                 || status == PendingAnswer.Kind.UNAVAILABLE
                 || status == PendingAnswer.Kind.ERROR;
@@ -189,14 +189,14 @@ public record CompletionPolicy(
     /**
      * Returns whether the call has returned an error status for which the library rolls back the caller's transaction.
      */
-    public boolean hasRolledBackCaller(AttemptState state) {
+    boolean hasRolledBackCaller(AttemptState state) {
         boolean isLost = state.transaction() instanceof TransactionState.Active
                 || state.methodsTransaction().seemsLost();
         return hasReturnedInSharedTransaction(state) && rollsBack(status(state)) && isLost;
     }
 
     /** Returns whether the call has returned a success, and the caller's transaction has then rolled back. */
-    public static boolean isUndoneByCaller(AttemptState state) {
+    static boolean isUndoneByCaller(AttemptState state) {
         return hasReturnedInSharedTransaction(state)
                 && status(state) == PendingAnswer.Kind.SUCCESS
                 && state.methodsTransaction().endedAs(End.ROLLED_BACK);
@@ -489,7 +489,7 @@ public record CompletionPolicy(
     }
 
     /** Returns whether a call that has returned counts as done, so that a retry would not run the method again. */
-    public boolean isDone(AttemptState state) {
+    boolean isDone(AttemptState state) {
         boolean isRolledBack = state.transaction().seemsLost()
                 || state.start().seemsLost()
                 || (state.transaction() instanceof TransactionState.Active && rollsBack(status(state)));
@@ -499,7 +499,7 @@ public record CompletionPolicy(
                 && (status(state) == PendingAnswer.Kind.SUCCESS || !isRolledBack);
     }
 
-    public static PendingAnswer.Kind status(AttemptState state) {
+    static PendingAnswer.Kind status(AttemptState state) {
         return state.response() instanceof ResponseState.Bypassed bypassed
                 ? bypassed.response().status().orElse(PendingAnswer.Kind.SUCCESS)
                 : state.method().runs().status();

@@ -93,7 +93,7 @@ public final class EventPublisher {
      * Publishes an {@link IdempotencyEvent} with the given outcome. The outcome may be that of this call, or that of an
      * earlier attempt with the same key.
      */
-    public void publish(Call call, Outcome outcome, long begin) {
+    void publish(Call call, Outcome outcome, long begin) {
         publish(call, outcome, Optional.empty(), Optional.empty(), Optional.empty(), begin);
     }
 

@@ -251,7 +251,7 @@ public final class GuardedTransaction {
      * the result of that undone call would be replayed. Unlike the other checks of this class, this one applies to
      * every database.
      */
-    public static void requireNotUndone(Transaction transaction, Attempt held) {
+    static void requireNotUndone(Transaction transaction, Attempt held) {
         if (held.state().key() != AttemptState.Ownership.CLAIMED
                 || held.completion().isEmpty()) {
             return;

@@ -11,14 +11,14 @@ import io.idempotent.spi.Digest;
  * Tracks the idempotent calls that a method makes, and that return without being recorded as done. They cause a warning
  * if the outer call is recorded as done, because its retry is then replayed and never repeats them. Thread-safe.
  */
-public final class InnerCalls {
+final class InnerCalls {
     private final Set<Digest> undone = ConcurrentHashMap.newKeySet();
 
     /**
      * Notes that a nested call has returned. Only the last return for a key counts, since the outer method may retry
      * it.
      */
-    public void returned(Attempt inner) {
+    void returned(Attempt inner) {
         if (inner.policy().isDone(inner.state())) {
             undone.remove(inner.call().digest());
         } else {

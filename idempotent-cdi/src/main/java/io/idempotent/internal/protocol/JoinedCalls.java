@@ -45,7 +45,7 @@ public final class JoinedCalls {
     }
 
     /** Makes {@link #beforeSuccess} check that the attempt's own transaction has really committed. */
-    public void checkCommit(Attempt attempt, OutcomeRecorder recorder) {
+    void checkCommit(Attempt attempt, OutcomeRecorder recorder) {
         CommitCheck check = new CommitCheck(recorder, Optional.empty());
         attempt.checkedBy(check);
         commits.add(check);
@@ -58,7 +58,7 @@ public final class JoinedCalls {
      * @param isApartFromOuterCall whether an enclosing idempotent call runs in another transaction, and so could be
      *     recorded as done despite a rollback
      */
-    public void add(Attempt attempt, boolean isApartFromOuterCall) {
+    void add(Attempt attempt, boolean isApartFromOuterCall) {
         if (!isTransactionKnown) {
             if (isApartFromOuterCall) {
                 return;

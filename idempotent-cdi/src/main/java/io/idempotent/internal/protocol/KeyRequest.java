@@ -29,7 +29,7 @@ public record KeyRequest(
         boolean mayClaim,
         boolean isRetaking,
         long askedAt) {
-    public boolean joins() {
+    boolean joins() {
         return transaction.isPresent() && call.operation().joins();
     }
 

@@ -33,7 +33,7 @@ public final class OpenRequests {
      * Marks the HTTP request of the calling thread, if there is one, as a request that calls this idempotent operation.
      * A shutdown then waits for that request.
      */
-    public void markCurrent(String operation) {
+    void markCurrent(String operation) {
         OpenRequest request = current.get();
         if (request != null) {
             request.markIdempotent(operation);

@@ -84,7 +84,7 @@ public final class OutcomeRecorder {
     }
 
     /** Notes that the method runs in this transaction, and registers a callback that reports the transaction's end. */
-    public void follow(Attempt attempt, Transaction transaction, Scope scope) {
+    void follow(Attempt attempt, Transaction transaction, Scope scope) {
         attempt.report(state -> state.runsIn(transaction, scope));
         // Register for the end of the transaction first, so that the attempt still ends if one of the following
         // statements throws.

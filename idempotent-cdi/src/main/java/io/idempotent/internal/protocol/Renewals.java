@@ -117,7 +117,7 @@ public final class Renewals implements AutoCloseable {
         afterRound.add(task);
     }
 
-    public void add(Attempt attempt) {
+    void add(Attempt attempt) {
         running.add(attempt);
     }
 

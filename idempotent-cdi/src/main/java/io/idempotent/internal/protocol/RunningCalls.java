@@ -30,7 +30,7 @@ public final class RunningCalls {
         this.onEnd = onEnd;
     }
 
-    public void add(Attempt attempt) {
+    void add(Attempt attempt) {
         threads.put(attempt, Thread.currentThread());
     }
 

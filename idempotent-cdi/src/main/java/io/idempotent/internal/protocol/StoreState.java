@@ -29,7 +29,7 @@ public sealed interface StoreState {
         NOT_OWNER,
         UNAVAILABLE;
 
-        public static Reply of(Transition transition) {
+        static Reply of(Transition transition) {
             if (transition.isUnavailable()) {
                 return UNAVAILABLE;
             }

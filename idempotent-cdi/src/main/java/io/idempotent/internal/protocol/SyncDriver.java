@@ -57,7 +57,7 @@ public final class SyncDriver extends CallDriver {
     }
 
     @Override
-    public @Nullable Object runAndRecord(Attempt attempt, Callable<? extends @Nullable Object> invocation)
+    protected @Nullable Object runAndRecord(Attempt attempt, Callable<? extends @Nullable Object> invocation)
             throws Exception {
         Object result;
         try {

@@ -56,7 +56,7 @@ public final class UnreleasedKeys {
      * Remembers the attempt's key if it is still locked after the attempt has ended. Either the store was unavailable
      * for the action that unlocks the key, or the action was to let the lease expire.
      */
-    public void replied(Attempt attempt, Action action, Transition reply) {
+    void replied(Attempt attempt, Action action, Transition reply) {
         Optional<Supplier<Transition>> step =
                 reply.isUnavailable() ? chooseUnlockStep(attempt, action) : Optional.empty();
         if (step.isPresent() || action == Action.LET_EXPIRE) {

@@ -64,7 +64,7 @@ public final class DeclaredDatasources {
     }
 
     /** A {@code @Resource} without a lookup name. Only the component or web module that declares it can resolve it. */
-    public record Reference(String name) implements Declaration {
+    record Reference(String name) implements Declaration {
         @Override
         public Optional<DataSource> find(ServerLookup server, BeanContainer container) {
             return server.jndi(DataSource.class, name.startsWith("java:") ? name : "java:comp/env/" + name);
@@ -72,7 +72,7 @@ public final class DeclaredDatasources {
     }
 
     /** A bean of the type {@code DataSource}, with any qualifier. */
-    public record OfBean(Bean<?> bean) implements Declaration {
+    record OfBean(Bean<?> bean) implements Declaration {
         @Override
         public boolean isUsableAsSetting() {
             return bean.getName() != null || bean.getQualifiers().contains(Default.Literal.INSTANCE);

@@ -58,7 +58,7 @@ public final class CallingComponent {
      * Runs the library's own work. The connections that the work opens take part in the thread's transaction. A
      * transaction that the work begins does not affect the connections that the caller has open.
      */
-    public static <T extends @Nullable Object> T apart(Callable<T> work) throws Exception {
+    static <T extends @Nullable Object> T apart(Callable<T> work) throws Exception {
         return joined(() -> SERVER.apart(work));
     }
 

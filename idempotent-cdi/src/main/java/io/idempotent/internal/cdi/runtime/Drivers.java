@@ -166,7 +166,7 @@ public final class Drivers {
         return listeners;
     }
 
-    public Jobs jobs() {
+    Jobs jobs() {
         return jobs;
     }
 

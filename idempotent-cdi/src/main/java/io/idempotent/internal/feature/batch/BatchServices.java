@@ -18,7 +18,7 @@ public record BatchServices(Supplier<BatchDriver> drivers, BooleanSupplier hasTr
         return drivers.get();
     }
 
-    public boolean isInTransaction() {
+    boolean isInTransaction() {
         return hasTransaction.getAsBoolean();
     }
 }

@@ -25,7 +25,7 @@ public record ApplicationExceptions(EjbDescriptor descriptor) implements Predica
      * Returns whether an EJB commits after this exception: the nearest declaration in the class hierarchy applies to
      * the class, and has {@code rollback = false}.
      */
-    public boolean commits(Class<?> exception) {
+    boolean commits(Class<?> exception) {
         return findNearestDeclared(exception)
                 .filter(type -> type == exception
                         || flag(type, "inherited", ApplicationException::inherited)

@@ -42,7 +42,7 @@ public final class LockedKeys {
      * Reports that another transaction has locked a key whose record would be retained after a commit. If the key is
      * found locked again within that retention, no call with this key has committed in between.
      */
-    public void foundLocked(Reservation call) {
+    void foundLocked(Reservation call) {
         hasKeys = true;
         long now = ticker.getAsLong();
         Duration lockedFor = Duration.ofNanos(now - lockedSince.computeIfAbsent(call.digest(), any -> now));

@@ -340,7 +340,7 @@ public record Row(
         return text(tenant.map(name -> TENANT + name).orElse(NO_TENANT), TENANT_LENGTH);
     }
 
-    public static Optional<String> tenant(String column) {
+    static Optional<String> tenant(String column) {
         return column.equals(NO_TENANT) ? Optional.empty() : Optional.of(column.substring(TENANT.length()));
     }
 
@@ -490,7 +490,7 @@ public record Row(
         /**
          * Returns whether the attempt that owns the row has completed the call, whether or not its outcome is retained.
          */
-        public boolean committed() {
+        boolean committed() {
             return this == SUCCEEDED || this == RELEASED_BY_COMMIT;
         }
 
@@ -525,7 +525,7 @@ public record Row(
             return new FencingToken(row.getLong("id"), row.getInt("attempt"));
         }
 
-        public static FencingToken first(long row) {
+        static FencingToken first(long row) {
             return new FencingToken(row, FIRST);
         }
 

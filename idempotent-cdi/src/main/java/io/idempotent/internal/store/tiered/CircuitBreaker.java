@@ -120,7 +120,7 @@ public final class CircuitBreaker implements IdempotencyStore, JobStore, AutoClo
      *
      * @param task the listener; it may use the store, and must not throw
      */
-    public void whenClosed(Runnable task) {
+    void whenClosed(Runnable task) {
         whenClosed.add(task);
     }
 

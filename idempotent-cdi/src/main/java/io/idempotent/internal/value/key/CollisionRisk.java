@@ -8,7 +8,7 @@ import java.lang.reflect.Field;
  * A reason, found in a call's arguments, why a different call could be mistaken for a duplicate of this call.
  * {@link CollisionWarnings} decides when to warn about such a risk.
  */
-public sealed interface CollisionRisk {
+sealed interface CollisionRisk {
     /**
      * The risk that the key was never filled in: each of its values is the default of a primitive type, such as 0 or
      * false.

@@ -41,7 +41,7 @@ public record OutcomeWithResponse(Rule rule, long awaitedAt, Bytes unfiltered, B
      * Decides how long duplicates wait for the first request's response to be stored, and whether they may get the
      * method's own outcome if no response is ever stored.
      */
-    public enum Rule {
+    enum Rule {
         /**
          * Duplicates wait at most {@link #RESPONSE_TIMEOUT} for the first request's HTTP response to be stored. If the
          * response is not stored by then, they act as if it had never been sent. A response that is stored later is

@@ -13,14 +13,14 @@ import io.idempotent.internal.support.types.DeclaredTypes;
  * Explains why a result with a protobuf message cannot be stored. JSON-B fails on the internals of the generated class,
  * so its own error would advise changes that the application cannot make.
  */
-public final class ProtobufResults {
+final class ProtobufResults {
     /** The supertype of all messages. It is given by name, since protobuf is optional. */
     static final String MESSAGE = "com.google.protobuf.MessageLite";
 
     private ProtobufResults() {}
 
     /** Returns the cause and the remedy for a result type that has failed, if it is or contains a protobuf message. */
-    public static Optional<String> explanation(Type result) {
+    static Optional<String> explanation(Type result) {
         return ContainedClasses.find(result, ProtobufResults::isStoredAsDeclared, ProtobufResults::messageName)
                 .map(name -> "JSON-B cannot store the protobuf message " + name + "; " + remedy(result));
     }

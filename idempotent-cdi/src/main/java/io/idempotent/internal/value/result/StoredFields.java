@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
  * as few such fields as possible are stored. {@link RoundTripCheck} rejects a result whose copy differs because a field
  * was left out. One thread uses one instance for one result.
  */
-public final class StoredFields {
+final class StoredFields {
     private static final PerClass<Map<Field, Readers>> READERS = new PerClass<>(StoredFields::findReaders);
 
     private final Reach reach;
     private final Set<String> computedFrom = new LinkedHashSet<>();
 
     /** Describes how much callers can learn about the value of a field, from most to least. */
-    public enum Reach {
+    enum Reach {
         /** The field is public, or an accessor returns its value. */
         RETURNED,
         /** No accessor returns the value, but a public method may compute something from it. */

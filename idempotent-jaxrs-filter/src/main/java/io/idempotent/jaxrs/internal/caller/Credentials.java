@@ -37,7 +37,7 @@ public final class Credentials implements RequestSender {
     private record Headers(Map<String, List<String>> values) {}
 
     /** Wraps a request whose filters have run. This must happen in a request filter. */
-    public Credentials(ContainerRequestContext request) {
+    Credentials(ContainerRequestContext request) {
         this(request, RequestKey.NONE);
     }
 

@@ -22,7 +22,7 @@ public final class CurrentKey {
     private static final ThreadLocal<@Nullable CurrentKey> CURRENT = new ThreadLocal<>();
 
     /** The snapshot without a key. A task that runs with it sends no key, even if its thread has one. */
-    public static final Snapshot NONE = new Snapshot(null, false);
+    static final Snapshot NONE = new Snapshot(null, false);
 
     private final KeyScope scope;
 

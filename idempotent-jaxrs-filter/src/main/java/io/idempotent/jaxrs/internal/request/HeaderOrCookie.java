@@ -18,7 +18,7 @@ import jakarta.ws.rs.core.Cookie;
  * @param kind "header" or "cookie"; these words are hashed into stored fingerprints, so they must not change
  * @param name the name, in lower case for a header
  */
-public record HeaderOrCookie(String kind, String name) implements Comparable<HeaderOrCookie> {
+record HeaderOrCookie(String kind, String name) implements Comparable<HeaderOrCookie> {
     private static final Comparator<HeaderOrCookie> ORDER =
             Comparator.comparing(HeaderOrCookie::kind).thenComparing(HeaderOrCookie::name);
 

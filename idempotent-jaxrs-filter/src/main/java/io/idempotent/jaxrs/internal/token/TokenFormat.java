@@ -64,7 +64,7 @@ public final class TokenFormat {
             this.mac = mac;
         }
 
-        public Claims claims() {
+        Claims claims() {
             return claims;
         }
 

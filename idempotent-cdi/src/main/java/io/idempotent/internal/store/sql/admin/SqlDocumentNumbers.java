@@ -29,7 +29,7 @@ import io.idempotent.spi.Digest;
  * incremented in transactions of their own. It is found by the digest of the tenant and the series name, so that no
  * collation can treat two different names as equal. Thread-safe.
  */
-public final class SqlDocumentNumbers implements DocumentNumbers {
+final class SqlDocumentNumbers implements DocumentNumbers {
     private static final String DOMAIN = "document numbers";
 
     /**

@@ -53,7 +53,7 @@ public final class H2Dialect extends StandardDialect {
 
     /** Returns H2's placeholders. Rows are limited with FETCH FIRST, because some compatibility modes reject LIMIT. */
     @Override
-    public Map<String, String> expressions(SqlOptions options) {
+    protected Map<String, String> expressions(SqlOptions options) {
         return Map.of(
                 "now",
                 NOW,
