@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.internal.protocol.CallListener;
-import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.protocol.Transaction;
+import io.idempotent.internal.protocol.operation.Call;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import io.idempotent.internal.declaration.BeanMethod;
 import io.idempotent.internal.check.MethodCheck;
+import io.idempotent.internal.declaration.BeanMethod;
 import io.idempotent.internal.declaration.DeployedOperation;
 import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.protocol.operation.Operation;
@@ -26,13 +26,7 @@ final class OperationShape {
     static List<String> lines(DeployedOperation deployed, boolean hasTenants) {
         Operation operation = deployed.operation();
         String store = operation.recordsInTransaction() ? "database" : store(operation.definition());
-        return lines(
-                operation.definition(),
-                deployed.keys(),
-                deployed.result(),
-                deployed.method(),
-                store,
-                hasTenants);
+        return lines(operation.definition(), deployed.keys(), deployed.result(), deployed.method(), store, hasTenants);
     }
 
     /** Describes a method that is not deployed, with the lines that it has on a server. */

@@ -17,11 +17,11 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.CDI;
 
-import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.feature.datasource.DatabasePerTenant;
 import io.idempotent.internal.feature.datasource.Datasource;
 import io.idempotent.internal.feature.datasource.Datasources;
 import io.idempotent.internal.feature.datasource.database.OpenDatabase;
+import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.store.sql.SqlDatabase;
 
 /** Finds the databases that the call under test may write to. */

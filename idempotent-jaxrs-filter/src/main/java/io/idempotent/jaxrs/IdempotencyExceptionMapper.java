@@ -74,10 +74,15 @@ public class IdempotencyExceptionMapper implements ExceptionMapper<IdempotencyEx
      * behind a proxy does not know its public host name.
      */
     private String problemBase() {
-        return CDI.current().select(HttpBridge.class).get().settings().problemBase().orElseGet(() -> {
-            UriInfo present = address;
-            return (present == null ? "/" : present.getBaseUri().getRawPath()) + ProblemDocument.PATH;
-        });
+        return CDI.current()
+                .select(HttpBridge.class)
+                .get()
+                .settings()
+                .problemBase()
+                .orElseGet(() -> {
+                    UriInfo present = address;
+                    return (present == null ? "/" : present.getBaseUri().getRawPath()) + ProblemDocument.PATH;
+                });
     }
 
     /**

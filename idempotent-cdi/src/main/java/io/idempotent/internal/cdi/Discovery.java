@@ -31,12 +31,12 @@ import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InterceptorBinding;
 
 import io.idempotent.IdempotentForm;
+import io.idempotent.internal.cdi.runtime.StartupErrors;
 import io.idempotent.internal.check.BeanClassCheck;
-import io.idempotent.internal.declaration.BeanMethod;
 import io.idempotent.internal.check.Components;
 import io.idempotent.internal.check.EnabledInterceptor;
 import io.idempotent.internal.check.InterceptionCheck;
-import io.idempotent.internal.cdi.runtime.StartupErrors;
+import io.idempotent.internal.declaration.BeanMethod;
 import io.idempotent.internal.server.helidon.Helidon;
 import io.idempotent.internal.tx.ContainerTransactions;
 import org.jspecify.annotations.Nullable;

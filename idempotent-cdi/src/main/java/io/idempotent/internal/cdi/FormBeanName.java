@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi;
 
-import io.idempotent.internal.declaration.Modules;
 import java.lang.annotation.Annotation;
 import java.lang.annotation.AnnotationFormatError;
 import java.lang.reflect.AnnotatedElement;
@@ -32,6 +31,7 @@ import jakarta.enterprise.lang.model.declarations.ClassInfo;
 import jakarta.inject.Named;
 
 import io.idempotent.IdempotentForm;
+import io.idempotent.internal.declaration.Modules;
 import io.idempotent.internal.server.quarkus.Quarkus;
 
 /**
@@ -99,9 +99,7 @@ public class FormBeanName implements Extension {
         @Enhancement(types = Object.class, withSubtypes = true)
         @Priority(1)
         public void recordDeclaration(ClassInfo type) {
-            Modules.load(type.name())
-                    .filter(AtBuildTime::declaresTheName)
-                    .ifPresent(declaringClasses::add);
+            Modules.load(type.name()).filter(AtBuildTime::declaresTheName).ifPresent(declaringClasses::add);
         }
 
         /** Uses reflection, because {@link ClassInfo} cannot list the members of a class whose supertype is absent. */

@@ -23,9 +23,9 @@ import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.EventContext;
 import jakarta.enterprise.lang.model.AnnotationInfo;
 
-import io.idempotent.internal.feature.jpa.ClosedJpaGuard;
 import io.idempotent.internal.cdi.runtime.LazyLibrary;
 import io.idempotent.internal.cdi.runtime.Library;
+import io.idempotent.internal.feature.jpa.ClosedJpaGuard;
 import io.idempotent.internal.server.quarkus.Quarkus;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;

@@ -17,9 +17,9 @@ import jakarta.interceptor.Interceptors;
 import jakarta.interceptor.InvocationContext;
 
 import io.idempotent.internal.declaration.BeanMethod;
-import io.idempotent.internal.server.ejb.EjbDescriptor;
 import io.idempotent.internal.server.InvocationBindings;
 import io.idempotent.internal.server.ServerNames;
+import io.idempotent.internal.server.ejb.EjbDescriptor;
 import io.idempotent.internal.support.types.DeclaredTypes;
 
 /**

@@ -11,8 +11,8 @@ import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 
-import io.idempotent.internal.check.TransactionalResource;
 import io.idempotent.internal.cdi.request.RollbackCheck;
+import io.idempotent.internal.check.TransactionalResource;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,11 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check;
 
-import io.idempotent.internal.declaration.BeanMethod;
-import io.idempotent.internal.declaration.DatasourceDeclarations;
-import io.idempotent.internal.declaration.Modules;
-import io.idempotent.internal.declaration.DeploymentContext;
-import io.idempotent.internal.declaration.DefinitionReader;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -16,6 +11,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
+import io.idempotent.internal.declaration.BeanMethod;
+import io.idempotent.internal.declaration.DatasourceDeclarations;
+import io.idempotent.internal.declaration.DefinitionReader;
+import io.idempotent.internal.declaration.DeploymentContext;
+import io.idempotent.internal.declaration.Modules;
 import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.support.settings.Binding;
 import io.idempotent.internal.support.settings.Configuration;

@@ -2,14 +2,14 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check;
 
-import io.idempotent.internal.declaration.BeanMethod;
-import io.idempotent.internal.declaration.Modules;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
+import io.idempotent.internal.declaration.BeanMethod;
+import io.idempotent.internal.declaration.Modules;
 import io.idempotent.internal.support.settings.Problem;
 
 /**

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check;
 
-import io.idempotent.internal.declaration.Modules;
 import java.lang.reflect.ParameterizedType;
 import java.net.URL;
 import java.util.Comparator;
@@ -18,6 +17,7 @@ import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanContainer;
 
 import io.idempotent.Idempotent;
+import io.idempotent.internal.declaration.Modules;
 import io.idempotent.internal.server.ArchiveFiles;
 
 /**

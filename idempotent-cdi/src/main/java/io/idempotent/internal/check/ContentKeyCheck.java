@@ -2,12 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check;
 
-import io.idempotent.internal.declaration.MethodParameters;
-import io.idempotent.internal.declaration.BeanMethod;
 import java.util.List;
 import java.util.function.BiConsumer;
 
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.declaration.BeanMethod;
+import io.idempotent.internal.declaration.MethodParameters;
 import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.support.settings.Durations;
 import io.idempotent.internal.support.settings.Message;

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check;
 
-import io.idempotent.internal.declaration.Modules;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.MalformedParameterizedTypeException;
@@ -12,6 +11,7 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 
 import io.idempotent.IdempotencyContext;
+import io.idempotent.internal.declaration.Modules;
 import io.idempotent.internal.support.types.DeclaredTypes;
 
 /**

@@ -2,11 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check;
 
-import io.idempotent.internal.declaration.ProblemReport;
-import io.idempotent.internal.declaration.DeploymentContext;
-import io.idempotent.internal.feature.job.PeriodCheck;
-import io.idempotent.internal.feature.waiting.SkippedResultCheck;
-import io.idempotent.internal.feature.reconcile.RecoveryCheck;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
@@ -18,6 +13,11 @@ import io.idempotent.Durability;
 import io.idempotent.Recovery;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.declaration.DeploymentContext;
+import io.idempotent.internal.declaration.ProblemReport;
+import io.idempotent.internal.feature.job.PeriodCheck;
+import io.idempotent.internal.feature.reconcile.RecoveryCheck;
+import io.idempotent.internal.feature.waiting.SkippedResultCheck;
 import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;

@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check;
 
-import io.idempotent.internal.declaration.BeanMethod;
-import io.idempotent.internal.declaration.Modules;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +13,9 @@ import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanContainer;
 
 import io.idempotent.internal.bridge.AnswerFormat;
+import io.idempotent.internal.declaration.BeanMethod;
 import io.idempotent.internal.declaration.CdiLookup;
+import io.idempotent.internal.declaration.Modules;
 import io.idempotent.internal.server.DeclaredDatasources;
 import io.idempotent.internal.server.quarkus.Quarkus;
 import io.idempotent.internal.support.settings.Findings;

@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check;
 
-import io.idempotent.internal.declaration.Modules;
-import io.idempotent.internal.declaration.DeploymentContext;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -33,6 +31,8 @@ import jakarta.interceptor.Interceptor;
 
 import io.idempotent.Reconciles;
 import io.idempotent.internal.bridge.AnswerFormat;
+import io.idempotent.internal.declaration.DeploymentContext;
+import io.idempotent.internal.declaration.Modules;
 import io.idempotent.internal.operator.StoresHealth;
 import io.idempotent.internal.server.payara.GlassFish;
 import io.idempotent.internal.server.quarkus.Quarkus;

@@ -2,13 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check;
 
-import io.idempotent.internal.declaration.BeanMethod;
-import io.idempotent.internal.declaration.Modules;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.declaration.BeanMethod;
+import io.idempotent.internal.declaration.Modules;
 import io.idempotent.internal.support.settings.Binding;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;

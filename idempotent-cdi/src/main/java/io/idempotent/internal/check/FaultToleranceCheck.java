@@ -2,14 +2,14 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check;
 
-import io.idempotent.internal.declaration.BeanMethod;
-import io.idempotent.internal.declaration.ProblemReport;
 import java.lang.reflect.Method;
 import java.util.Locale;
 import java.util.stream.Stream;
 
 import jakarta.interceptor.Interceptor;
 
+import io.idempotent.internal.declaration.BeanMethod;
+import io.idempotent.internal.declaration.ProblemReport;
 import io.idempotent.internal.support.settings.Message;
 import org.eclipse.microprofile.config.ConfigProvider;
 

@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check;
 
-import io.idempotent.internal.declaration.BeanMethod;
-import io.idempotent.internal.declaration.Modules;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +16,10 @@ import jakarta.interceptor.Interceptor;
 
 import io.idempotent.Idempotent;
 import io.idempotent.internal.bridge.AnswerFormat;
-import io.idempotent.internal.server.payara.GlassFish;
+import io.idempotent.internal.declaration.BeanMethod;
+import io.idempotent.internal.declaration.Modules;
 import io.idempotent.internal.server.ServerNames;
+import io.idempotent.internal.server.payara.GlassFish;
 import io.idempotent.internal.support.settings.Binding;
 import io.idempotent.internal.support.settings.Findings;
 import io.idempotent.internal.support.settings.Message;

@@ -2,17 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check;
 
-import io.idempotent.internal.feature.http.ReplyParameterCheck;
-import io.idempotent.internal.declaration.MethodParameters;
-import io.idempotent.internal.declaration.BeanMethod;
-import io.idempotent.internal.declaration.ProblemReport;
-import io.idempotent.internal.feature.http.MvcControllerCheck;
-import io.idempotent.internal.declaration.DeploymentContext;
-import io.idempotent.internal.feature.job.FireTimeCheck;
-import io.idempotent.internal.feature.reconcile.RecoveryCheck;
-import io.idempotent.internal.feature.async.AsynchronyCheck;
-import io.idempotent.internal.feature.jpa.LateObserverCheck;
-import io.idempotent.internal.feature.http.RequestCheck;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Collections;
@@ -20,7 +9,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-
+import io.idempotent.internal.declaration.BeanMethod;
+import io.idempotent.internal.declaration.DeploymentContext;
+import io.idempotent.internal.declaration.MethodParameters;
+import io.idempotent.internal.declaration.ProblemReport;
+import io.idempotent.internal.feature.async.AsynchronyCheck;
+import io.idempotent.internal.feature.http.MvcControllerCheck;
+import io.idempotent.internal.feature.http.ReplyParameterCheck;
+import io.idempotent.internal.feature.http.RequestCheck;
+import io.idempotent.internal.feature.job.FireTimeCheck;
+import io.idempotent.internal.feature.jpa.LateObserverCheck;
+import io.idempotent.internal.feature.reconcile.RecoveryCheck;
 import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
@@ -43,9 +42,6 @@ public final class MethodCheck {
             "the work of a CompletionStage or Uni runs outside the method's transaction, so a crash leaves its outcome"
                     + " unknown. Set " + SET_RECOVERY;
 
-
-
-
     private static final Set<String> CALLBACKS = Set.of(
             "jakarta.annotation.PostConstruct",
             "jakarta.annotation.PreDestroy",
@@ -55,8 +51,6 @@ public final class MethodCheck {
             "jakarta.ejb.PrePassivate");
     private static final String STATIC = "a static method is not intercepted; make it an instance method";
     private static final String DECORATOR = "jakarta.decorator.Decorator";
-
-
 
     private final BeanMethod method;
     private final Definition definition;
@@ -105,7 +99,7 @@ public final class MethodCheck {
             declared.allButResult(definition, method.result(), explainMissingTransaction());
         } else if (Kotlin.mayReturnResult(method.method())) {
             declared.kotlinResult(definition);
- declared.allButResult(definition, method.result(), explainMissingTransaction());
+            declared.allButResult(definition, method.result(), explainMissingTransaction());
         } else {
             declared.all(definition, method.result(), explainMissingTransaction());
         }

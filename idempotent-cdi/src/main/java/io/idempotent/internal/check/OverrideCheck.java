@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check;
 
-import io.idempotent.internal.declaration.BeanMethod;
-import io.idempotent.internal.declaration.Modules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +13,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.declaration.BeanMethod;
+import io.idempotent.internal.declaration.Modules;
 import io.idempotent.internal.support.settings.Binding;
 import io.idempotent.internal.support.settings.Configuration;
 import io.idempotent.internal.support.settings.Findings;

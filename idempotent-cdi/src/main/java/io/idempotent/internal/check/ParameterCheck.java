@@ -2,15 +2,15 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check;
 
-import io.idempotent.internal.declaration.MethodParameters;
-import io.idempotent.internal.declaration.BeanMethod;
-import io.idempotent.internal.declaration.ProblemReport;
 import java.lang.reflect.Parameter;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.declaration.BeanMethod;
+import io.idempotent.internal.declaration.MethodParameters;
+import io.idempotent.internal.declaration.ProblemReport;
 import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.types.DeclaredTypes;

@@ -2,13 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check;
 
-import io.idempotent.internal.declaration.DeploymentContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
 import io.idempotent.internal.declaration.CdiLookup;
+import io.idempotent.internal.declaration.DeploymentContext;
 import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.store.redis.RedissonVersion;
 import io.idempotent.internal.support.settings.Message;

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check;
 
-import io.idempotent.internal.declaration.Modules;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.bridge.ArchiveContents;
+import io.idempotent.internal.declaration.Modules;
 import io.idempotent.internal.server.wildfly.WildFlyModules;
 import io.idempotent.internal.support.settings.Findings;
 import io.idempotent.internal.support.settings.HttpSettings;

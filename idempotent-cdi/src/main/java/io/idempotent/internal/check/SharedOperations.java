@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check;
 
-import io.idempotent.internal.declaration.BeanMethod;
-import io.idempotent.internal.declaration.DefinitionReader;
 import java.io.Serializable;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.ParameterizedType;
@@ -30,6 +28,8 @@ import jakarta.inject.Named;
 import jakarta.inject.Provider;
 
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.declaration.BeanMethod;
+import io.idempotent.internal.declaration.DefinitionReader;
 import io.idempotent.internal.server.quarkus.Quarkus;
 import io.idempotent.internal.support.settings.Binding;
 import io.idempotent.internal.support.settings.Findings;

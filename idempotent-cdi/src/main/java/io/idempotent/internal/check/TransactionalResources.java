@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check;
 
-import io.idempotent.internal.declaration.BeanMethod;
-import io.idempotent.internal.declaration.Modules;
 import java.lang.annotation.Retention;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -27,6 +25,8 @@ import jakarta.enterprise.util.AnnotationLiteral;
 import jakarta.inject.Inject;
 
 import io.idempotent.Idempotent;
+import io.idempotent.internal.declaration.BeanMethod;
+import io.idempotent.internal.declaration.Modules;
 
 /**
  * Adds the binding {@link TransactionalResource} to the JAX-RS resource methods that run in a transaction. The

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check;
 
-import io.idempotent.internal.declaration.BeanMethod;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
@@ -43,6 +42,7 @@ import jakarta.inject.Singleton;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
+import io.idempotent.internal.declaration.BeanMethod;
 import io.idempotent.internal.server.quarkus.Quarkus;
 import io.idempotent.internal.support.settings.Binding;
 import io.idempotent.internal.support.settings.Message;

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 import io.idempotent.Recovery;
+import io.idempotent.internal.protocol.Transaction;
 import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.protocol.operation.Operation;
-import io.idempotent.internal.protocol.Transaction;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.spi.IdempotencyStore;
 

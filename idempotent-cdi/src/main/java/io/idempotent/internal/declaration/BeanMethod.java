@@ -27,11 +27,11 @@ import java.util.stream.Stream;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.protocol.operation.TransactionRules;
 import io.idempotent.internal.protocol.operation.TransactionRules.Start;
+import io.idempotent.internal.server.ServerNames;
 import io.idempotent.internal.server.ejb.ApplicationExceptions;
 import io.idempotent.internal.server.ejb.EjbDescriptor;
 import io.idempotent.internal.server.quarkus.Mutiny;
 import io.idempotent.internal.server.quarkus.RestResponses;
-import io.idempotent.internal.server.ServerNames;
 import io.idempotent.internal.support.settings.Binding;
 import io.idempotent.internal.support.types.ClassFile;
 import io.idempotent.internal.support.types.DeclaredTypes;
@@ -315,9 +315,8 @@ public record BeanMethod(Method method, Class<?> beanClass) {
         List<ClassFile.Code> code = ClassFile.of(type.getName(), type.getClassLoader())
                 .map(ClassFile::code)
                 .orElse(List.of());
-        List<ClassFile.Code> reached = new ArrayList<>(code.stream()
-                .filter(one -> one.method().isOf(method))
-                .toList());
+        List<ClassFile.Code> reached = new ArrayList<>(
+                code.stream().filter(one -> one.method().isOf(method)).toList());
         for (int i = 0; i < reached.size(); i++) {
             Set<ClassFile.Signature> calls = reached.get(i).calls();
             reached.addAll(code.stream()

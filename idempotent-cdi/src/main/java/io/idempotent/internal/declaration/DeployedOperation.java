@@ -2,11 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.declaration;
 
-import io.idempotent.internal.value.key.KeyTemplate;
 import java.lang.reflect.Type;
 import java.util.Optional;
 
 import io.idempotent.internal.protocol.operation.Operation;
+import io.idempotent.internal.value.key.KeyTemplate;
 
 /**
  * An operation with the declarations that its stored records depend on.

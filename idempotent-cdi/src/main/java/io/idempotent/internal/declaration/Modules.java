@@ -2,11 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.declaration;
 
-import io.idempotent.internal.support.settings.ServerLookup;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 import io.idempotent.Idempotent;
+import io.idempotent.internal.support.settings.ServerLookup;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,9 +21,7 @@ public final class Modules {
      * if possible, and otherwise the class's own loader.
      */
     public static <T> T seeing(Class<?> type, Supplier<T> work) {
-        return load(type.getName()).equals(Optional.of(type))
-                ? work.get()
-                : in(type.getClassLoader(), work);
+        return load(type.getName()).equals(Optional.of(type)) ? work.get() : in(type.getClassLoader(), work);
     }
 
     /** Runs the work with the module's class loader as the thread's context class loader. */

@@ -2,11 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.declaration;
 
-import io.idempotent.internal.support.settings.Findings;
-import io.idempotent.internal.support.settings.Problem;
-import io.idempotent.internal.support.settings.Message;
 import java.util.ArrayList;
 import java.util.List;
+
+import io.idempotent.internal.support.settings.Findings;
+import io.idempotent.internal.support.settings.Message;
+import io.idempotent.internal.support.settings.Problem;
+
 /** Collects what the checks find in one method or operation. Warnings are logged at once, and errors are listed. */
 public final class ProblemReport {
     private final String place;

@@ -2,19 +2,20 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.operator;
 
-import java.util.Optional;
-import io.idempotent.internal.protocol.operation.Operation;
-import io.idempotent.WhenInProgress;
 import java.time.Duration;
-import java.util.List;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
+
 import io.idempotent.IdempotencyEvent.Outcome;
+import io.idempotent.WhenInProgress;
+import io.idempotent.internal.operator.NodeMonitoring.Tally;
 import io.idempotent.internal.operator.SearchResult.Gap;
 import io.idempotent.internal.operator.SearchResult.Reason;
-import io.idempotent.internal.operator.NodeMonitoring.Tally;
+import io.idempotent.internal.protocol.operation.Operation;
 
 /**
  * What the operator console reads beyond the public {@code IdempotencyRecords} and {@code Monitoring}. Thread-safe.
@@ -52,7 +53,10 @@ public record ConsoleData(
 
     /** Returns this node's calls of the last hour, oldest first. */
     public List<CallCounts> countLastHour() {
-        return node.get().stream().flatMap(known -> known.tallyLastHour().stream()).map(this::count).toList();
+        return node.get().stream()
+                .flatMap(known -> known.tallyLastHour().stream())
+                .map(this::count)
+                .toList();
     }
 
     /** Counts an operation's last replay as a rejection, because the HTTP jar has withheld the stored response. */
@@ -61,7 +65,8 @@ public record ConsoleData(
     }
 
     private CallCounts count(Tally tally) {
-        WhenInProgress whenInProgress = operations.apply(tally.minute().operation())
+        WhenInProgress whenInProgress = operations
+                .apply(tally.minute().operation())
                 .map(operation -> operation.definition().whenInProgress())
                 .orElse(WhenInProgress.REJECT);
         Map<Column, Integer> sums = new EnumMap<>(Column.class);

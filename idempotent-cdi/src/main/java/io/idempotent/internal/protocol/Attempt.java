@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol;
 
-import io.idempotent.internal.protocol.operation.FailureType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -16,11 +15,12 @@ import java.util.function.UnaryOperator;
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.KeyType;
 import io.idempotent.internal.bridge.PendingAnswer;
-import io.idempotent.internal.protocol.operation.Call;
-import io.idempotent.internal.protocol.operation.TimeoutClassifier;
-import io.idempotent.internal.protocol.operation.TransactionRules;
 import io.idempotent.internal.protocol.AttemptState.Ownership;
 import io.idempotent.internal.protocol.CompletionDecision.Action;
+import io.idempotent.internal.protocol.operation.Call;
+import io.idempotent.internal.protocol.operation.FailureType;
+import io.idempotent.internal.protocol.operation.TimeoutClassifier;
+import io.idempotent.internal.protocol.operation.TransactionRules;
 import io.idempotent.internal.support.settings.Warnings;
 import io.idempotent.internal.value.outcome.OutcomeFormat;
 import io.idempotent.spi.Completion;
@@ -350,7 +350,9 @@ public final class Attempt {
     }
 
     Optional<Action> chooseEarlyRelease() {
-        return listeners.stream().flatMap(listener -> listener.chooseEarlyRelease().stream()).findFirst();
+        return listeners.stream()
+                .flatMap(listener -> listener.chooseEarlyRelease().stream())
+                .findFirst();
     }
 
     /** Returns the writes that must follow the release of the key, as one step. */

@@ -40,7 +40,8 @@ public final class AttemptStack {
     /** Runs an invocation, and makes its attempt the innermost attempt of the calling thread for that time. */
     @Nullable
     public Object during(Attempt attempt, Callable<? extends @Nullable Object> invocation) throws Exception {
-        return ScopedValue.where(top, new Frame(attempt, findTop())).<@Nullable Object, Exception>call(invocation::call);
+        return ScopedValue.where(top, new Frame(attempt, findTop()))
+                .<@Nullable Object, Exception>call(invocation::call);
     }
 
     private @Nullable Frame findTop() {

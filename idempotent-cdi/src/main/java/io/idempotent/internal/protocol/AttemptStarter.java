@@ -127,7 +127,8 @@ public final class AttemptStarter implements Conclusion {
      * is valid. So if the token is still valid now, the store would have found any earlier use.
      */
     private boolean isExpired(Call call) {
-        return call.key().usableUntil()
+        return call.key()
+                .usableUntil()
                 .filter(until -> clock.instant().isAfter(until))
                 .isPresent();
     }

@@ -9,10 +9,10 @@ import java.util.function.Supplier;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
+import io.idempotent.internal.protocol.CompletionDecision.CallerResult;
 import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.protocol.operation.TransactionRules;
-import io.idempotent.internal.protocol.CompletionDecision.CallerResult;
 import org.jspecify.annotations.Nullable;
 
 /**

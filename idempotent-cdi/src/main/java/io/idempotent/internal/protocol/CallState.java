@@ -2,10 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol;
 
-import io.idempotent.internal.protocol.operation.FailureType;
 import java.util.Optional;
 
 import io.idempotent.internal.bridge.PendingAnswer;
+import io.idempotent.internal.protocol.operation.FailureType;
 import org.jspecify.annotations.Nullable;
 
 /**

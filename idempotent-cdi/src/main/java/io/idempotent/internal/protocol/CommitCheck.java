@@ -93,7 +93,8 @@ public final class CommitCheck {
 
     /** Runs work that begins and ends the transaction, and then the check. An exception of the work takes precedence. */
     @SuppressWarnings("try") // The resource is only there to be closed.
-    @Nullable Object after(Callable<? extends @Nullable Object> work) throws Exception {
+    @Nullable
+    Object after(Callable<? extends @Nullable Object> work) throws Exception {
         isPending.set(true);
         try (AutoCloseable check = this::run) {
             return work.call();

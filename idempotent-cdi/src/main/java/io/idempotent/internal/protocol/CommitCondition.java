@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol;
 
-
 /**
  * A check that fails a transaction's commit by throwing. It also runs before a result is recorded there, so that the record
  * does not depend on a rollback. A pool that has lost its container can fail to roll back, and then commit.

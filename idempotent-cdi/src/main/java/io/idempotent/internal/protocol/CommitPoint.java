@@ -53,7 +53,8 @@ public final class CommitPoint {
     /**
      * Runs the rest of the call, and then records its outcome in the transaction, whether it has returned or thrown.
      */
-    @Nullable Object around(Attempt attempt, Callable<? extends @Nullable Object> rest) throws Exception {
+    @Nullable
+    Object around(Attempt attempt, Callable<? extends @Nullable Object> rest) throws Exception {
         AttemptState state = attempt.state();
         if (state.transaction().endedAs(End.COMMITTED)) {
             // An interceptor is retrying the whole transaction after an exception. But the transaction of the earlier

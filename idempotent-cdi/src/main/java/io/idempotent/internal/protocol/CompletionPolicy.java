@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol;
 
-import io.idempotent.internal.protocol.operation.FailureType;
 import java.util.Optional;
 
 import io.idempotent.IdempotencyEvent.Outcome;
@@ -19,6 +18,7 @@ import io.idempotent.internal.protocol.StoreState.Replied;
 import io.idempotent.internal.protocol.StoreState.Reply;
 import io.idempotent.internal.protocol.Transaction.End;
 import io.idempotent.internal.protocol.TransactionState.Scope;
+import io.idempotent.internal.protocol.operation.FailureType;
 
 /**
  * Decides how an attempt ends, from its state alone. A checked exception can commit and a normal return can roll back,

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol;
 
-import io.idempotent.internal.protocol.operation.FailureType;
 import java.util.Optional;
 
 import io.idempotent.AlreadySucceededException;
@@ -12,6 +11,7 @@ import io.idempotent.internal.bridge.PendingAnswer;
 import io.idempotent.internal.protocol.AttemptState.Ownership;
 import io.idempotent.internal.protocol.Transaction.End;
 import io.idempotent.internal.protocol.TransactionState.Scope;
+import io.idempotent.internal.protocol.operation.FailureType;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.spi.Completion;
 

@@ -8,9 +8,9 @@ import java.util.concurrent.locks.LockSupport;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.StoreUnavailableException;
-import io.idempotent.internal.protocol.operation.AsyncCommit;
 import io.idempotent.internal.protocol.AttemptState.Ownership;
 import io.idempotent.internal.protocol.Transaction.End;
+import io.idempotent.internal.protocol.operation.AsyncCommit;
 import io.idempotent.internal.protocol.store.DatabaseStore;
 import io.idempotent.internal.protocol.store.LayeredStore;
 

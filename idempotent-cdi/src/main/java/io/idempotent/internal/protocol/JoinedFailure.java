@@ -4,10 +4,10 @@ package io.idempotent.internal.protocol;
 
 import io.idempotent.Recovery;
 import io.idempotent.TransactionLostException;
-import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.protocol.CompletionDecision.CommitStep;
 import io.idempotent.internal.protocol.ResultState.StoreEntry;
 import io.idempotent.internal.protocol.TransactionState.Scope;
+import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.support.settings.Message;
 
 /**

@@ -13,11 +13,11 @@ import java.util.function.UnaryOperator;
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.bridge.PendingAnswer;
-import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.protocol.CompletionDecision.Action;
 import io.idempotent.internal.protocol.ResultState.StoreEntry;
 import io.idempotent.internal.protocol.Transaction.End;
 import io.idempotent.internal.protocol.TransactionState.Scope;
+import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.protocol.store.CustomStore;
 import io.idempotent.internal.protocol.store.TransactionGuard;
 import io.idempotent.internal.support.settings.Message;
@@ -112,7 +112,8 @@ public final class OutcomeRecorder {
     /** Releases the reserved key of an attempt whose call is rejected after all, before its method has run. */
     public void withdraw(Attempt attempt) {
         renewals.remove(attempt);
-        unreleased.replied(attempt, Action.RELEASE, afterRelease(attempt, attempt.store().release(attempt.hold())));
+        unreleased.replied(
+                attempt, Action.RELEASE, afterRelease(attempt, attempt.store().release(attempt.hold())));
     }
 
     private static Transition afterRelease(Attempt attempt, Transition reply) {
@@ -208,7 +209,8 @@ public final class OutcomeRecorder {
     /** Returns whether confirming the attempt has something to add to its committed record. */
     private boolean confirmationWrites(Attempt attempt) {
         boolean hasResponse = attempt.state().response().response().content().isPresent();
-        if (hasResponse || (releases(attempt, Action.CONFIRM) && attempt.afterRelease().isPresent())) {
+        if (hasResponse
+                || (releases(attempt, Action.CONFIRM) && attempt.afterRelease().isPresent())) {
             return true;
         }
         return attempt.completion()
@@ -242,10 +244,7 @@ public final class OutcomeRecorder {
                             .filter(release -> release.covers(action))
                             .flatMap(EarlyRelease::awaitReply)
                             .orElseGet(() -> runUninterrupted(() -> send(attempt, action)));
-                    unreleased.replied(
-                            attempt,
-                            action,
-                            releases(attempt, action) ? afterRelease(attempt, sent) : sent);
+                    unreleased.replied(attempt, action, releases(attempt, action) ? afterRelease(attempt, sent) : sent);
                     StoreState.Reply reply = StoreState.Reply.of(sent);
                     decision = attempt.decide(state -> state.replied(action, reply));
                 }

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol;
 
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
@@ -9,9 +10,9 @@ import java.util.function.Supplier;
 
 import io.idempotent.Durability;
 import io.idempotent.Recovery;
-import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.protocol.CompletionDecision.CallerResult;
 import io.idempotent.internal.protocol.Transaction.End;
+import io.idempotent.internal.protocol.operation.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +41,8 @@ public final class SyncDriver extends CallDriver {
 
     @Override
     public @Nullable Object atMethod(Attempt attempt, Callable<? extends @Nullable Object> method) throws Exception {
-        return MethodRuns.run(attempt, listener.get().wrapMethod(attempt.call(), transactions, method));
+        return MethodRuns.run(
+                attempt, Objects.requireNonNull(listener.get()).wrapMethod(attempt.call(), transactions, method));
     }
 
     /**

@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server;
 
-import io.idempotent.internal.server.quarkus.Quarkus;
-import io.idempotent.internal.server.jpa.PersistenceUnits;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Collection;
@@ -22,6 +20,8 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanContainer;
 
+import io.idempotent.internal.server.jpa.PersistenceUnits;
+import io.idempotent.internal.server.quarkus.Quarkus;
 import io.idempotent.internal.support.settings.ServerLookup;
 import io.idempotent.internal.support.types.DeclaredTypes;
 

@@ -2,8 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server;
 
-import io.idempotent.internal.server.quarkus.Quarkus;
 import jakarta.enterprise.inject.spi.BeanContainer;
+
+import io.idempotent.internal.server.quarkus.Quarkus;
 
 /**
  * Names the setting that gives a connection pool the isolation level READ COMMITTED.

@@ -2,14 +2,14 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server;
 
-import io.idempotent.internal.server.quarkus.EventLoop;
-import io.idempotent.internal.server.quarkus.ReactiveTransactions;
-import io.idempotent.internal.server.jpa.Weaving;
-import io.idempotent.internal.server.jpa.MultiTenantJpa;
-import io.idempotent.internal.server.jpa.HibernateSessions;
 import java.util.List;
 import java.util.Optional;
 
+import io.idempotent.internal.server.jpa.HibernateSessions;
+import io.idempotent.internal.server.jpa.MultiTenantJpa;
+import io.idempotent.internal.server.jpa.Weaving;
+import io.idempotent.internal.server.quarkus.EventLoop;
+import io.idempotent.internal.server.quarkus.ReactiveTransactions;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 

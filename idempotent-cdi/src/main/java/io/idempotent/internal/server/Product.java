@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server;
 
-import io.idempotent.internal.support.settings.ServerLookup;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Set;
@@ -11,6 +10,7 @@ import java.util.stream.Stream;
 
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
+import io.idempotent.internal.support.settings.ServerLookup;
 import io.idempotent.internal.support.settings.Warnings;
 
 /**

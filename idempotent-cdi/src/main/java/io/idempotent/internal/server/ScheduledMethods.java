@@ -2,11 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server;
 
-import java.util.Set;
-import java.util.stream.Stream;
 import java.lang.reflect.Method;
-import java.util.stream.Collectors;
 import java.util.Arrays;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * Reads from a method's declaration which schedulers call it.
  *

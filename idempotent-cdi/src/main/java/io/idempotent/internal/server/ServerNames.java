@@ -2,13 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server;
 
-import io.idempotent.internal.server.quarkus.ReactiveTransactions;
-import io.idempotent.internal.server.jpa.PersistenceUnits;
 import java.security.Principal;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
+import io.idempotent.internal.server.jpa.PersistenceUnits;
+import io.idempotent.internal.server.quarkus.ReactiveTransactions;
 import io.idempotent.internal.support.settings.Problem;
 
 /**

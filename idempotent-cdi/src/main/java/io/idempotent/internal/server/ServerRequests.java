@@ -2,11 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server;
 
-import io.idempotent.internal.support.settings.ServerLookup;
 import java.security.Principal;
 import java.util.Optional;
 
 import jakarta.enterprise.inject.spi.BeanContainer;
+
+import io.idempotent.internal.support.settings.ServerLookup;
 
 /**
  * Reads the HTTP request that the calling thread serves outside JAX-RS, as for a Faces page or a SOAP endpoint. CDI's
@@ -17,7 +18,8 @@ import jakarta.enterprise.inject.spi.BeanContainer;
  */
 public final class ServerRequests {
     private static final Optional<Class<?>> SERVLET = ServerLookup.findClass("jakarta.servlet.http.HttpServletRequest");
-    private static final Optional<Class<?>> QUARKUS = ServerLookup.findClass("io.quarkus.vertx.http.runtime.CurrentVertxRequest");
+    private static final Optional<Class<?>> QUARKUS =
+            ServerLookup.findClass("io.quarkus.vertx.http.runtime.CurrentVertxRequest");
 
     private ServerRequests() {}
 

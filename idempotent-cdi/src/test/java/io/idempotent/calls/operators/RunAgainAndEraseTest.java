@@ -249,7 +249,8 @@ class RunAgainAndEraseTest {
         Welcome first = mail.claimed(address);
         redis.command("ACL", "SETUSER", "default", "-eval", "-evalsha");
         try {
-            assertThat(records.erase(find("welcome").id(), "olga", "request 17")).isTrue();
+            assertThat(records.erase(find("welcome").id(), "olga", "request 17"))
+                    .isTrue();
             assertThat(records.runAgain(find("claimed").id(), "olga", "asked for"))
                     .isTrue();
         } finally {

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol;
 
-import io.idempotent.internal.protocol.operation.FailureType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +25,7 @@ import io.idempotent.internal.protocol.CompletionDecision.ResponseStep;
 import io.idempotent.internal.protocol.StateSpace.Step;
 import io.idempotent.internal.protocol.Transaction.End;
 import io.idempotent.internal.protocol.TransactionState.Scope;
+import io.idempotent.internal.protocol.operation.FailureType;
 import io.idempotent.spi.Completion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -241,8 +241,7 @@ class CompletionPolicyTest {
     // The rest of this class checks the table in the Javadoc of CompletionPolicy.
 
     private static final Path SOURCE = Path.of(
-            System.getProperty("basedir", "."),
-            "src/main/java/io/idempotent/internal/protocol/CompletionPolicy.java");
+            System.getProperty("basedir", "."), "src/main/java/io/idempotent/internal/protocol/CompletionPolicy.java");
     private static final Pattern ROW = Pattern.compile("(?m)^ \\* {3}(\\S.*?) {2,}(\\S.*?) {2,}([A-Z_]+) {2,}\\S");
     private static final Map<String, List<Optional<End>>> TRANSACTIONS = Map.of(
             "none", List.of(Optional.empty()),

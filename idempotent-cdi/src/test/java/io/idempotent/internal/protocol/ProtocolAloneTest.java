@@ -25,8 +25,8 @@ class ProtocolAloneTest {
         OutcomeRecorder recorder =
                 new OutcomeRecorder(staged.renewals, Runnable::run, events, unreleased, new RunningCalls(any -> {}));
         KeySource store = new StoreClient(staged.ticker);
-        Conclusion starter = new AttemptStarter(
-                staged.renewals, recorder, staged.ticker, stack, events, attempt -> List.of());
+        Conclusion starter =
+                new AttemptStarter(staged.renewals, recorder, staged.ticker, stack, events, attempt -> List.of());
         Admission admission = new HeldKeys(stack, request -> starter.conclude(request, store.ask(request)));
         Gate gate = new Gate(staged.transactions, staged.ticker, admission);
         DriverContext context = new DriverContext(

@@ -69,7 +69,8 @@ class RenewalLeakTest {
             System::nanoTime,
             EventPublisher.NONE,
             Optional::empty,
-            new StagedPools(), /* seesEclipseLink= */ false);
+            new StagedPools(),
+            /* seesEclipseLink= */ false);
     private final Map<Owner, Stay> staying = new ConcurrentHashMap<>();
     private final RenewedStore store = new RenewedStore(backend.store());
 

@@ -199,11 +199,9 @@ public final class StagedApplication {
                         operation.outcomes(),
                         operation.cipher(),
                         transaction,
-                        
                         isAsync,
                         asyncCommit,
                         rules,
-                        
                         operation.warnings()),
                 call.digest(),
                 call.fingerprint(),

@@ -2,13 +2,15 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol;
 
-import java.util.function.Predicate;
 import java.util.Optional;
-import io.idempotent.spi.Hold;
 import java.util.function.LongSupplier;
-import io.idempotent.spi.Transition;
-import io.idempotent.spi.Digest;
+import java.util.function.Predicate;
+
 import io.idempotent.internal.protocol.store.JobStore;
+import io.idempotent.spi.Digest;
+import io.idempotent.spi.Hold;
+import io.idempotent.spi.Transition;
+
 /** A {@link StagedStore} that writes in the caller's transaction, and has the records of jobs. */
 final class StagedJobStore extends StagedStore implements JobStore {
 

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-
 /** Tracks which transaction the test has assigned to each thread. */
 public final class StagedTransactions implements Supplier<Optional<Transaction>> {
     private final Map<Thread, StagedTransaction> current = new ConcurrentHashMap<>();

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol;
 
-import io.idempotent.internal.protocol.operation.FailureType;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -23,6 +22,7 @@ import io.idempotent.internal.protocol.ResultState.StoreEntry;
 import io.idempotent.internal.protocol.StoreState.Reply;
 import io.idempotent.internal.protocol.Transaction.End;
 import io.idempotent.internal.protocol.TransactionState.Scope;
+import io.idempotent.internal.protocol.operation.FailureType;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
 

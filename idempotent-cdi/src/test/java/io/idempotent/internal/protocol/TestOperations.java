@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.protocol;
 
-import io.idempotent.internal.store.sql.admin.KnownOperations;
-import io.idempotent.internal.value.key.KeyLayout;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,10 +15,12 @@ import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.protocol.operation.TransactionRules;
 import io.idempotent.internal.server.ejb.ApplicationExceptions;
+import io.idempotent.internal.store.sql.admin.KnownOperations;
 import io.idempotent.internal.support.settings.EncryptionKeys;
 import io.idempotent.internal.support.settings.Settings;
 import io.idempotent.internal.support.settings.SettingsReader;
 import io.idempotent.internal.support.settings.Warnings;
+import io.idempotent.internal.value.key.KeyLayout;
 import io.idempotent.internal.value.outcome.OutcomeCipher;
 import io.idempotent.internal.value.outcome.OutcomeFormat;
 import io.idempotent.spi.IdempotencyStore;
@@ -72,7 +72,6 @@ public final class TestOperations {
             IdempotencyStore store,
             OutcomeFormat outcomes,
             TransactionBoundary transaction,
-            
             boolean isAsync,
             AsyncCommit asyncCommit) {
         return new Operation(

@@ -2,9 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server;
 
-import io.idempotent.internal.server.quarkus.ReactiveTransactions;
-import io.idempotent.internal.server.jpa.EclipseLinkFlush;
-import io.idempotent.internal.server.jpa.HibernateFactories;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -18,6 +15,9 @@ import java.util.concurrent.Callable;
 import jakarta.interceptor.InvocationContext;
 
 import io.idempotent.internal.feature.job.timer.Schedulers;
+import io.idempotent.internal.server.jpa.EclipseLinkFlush;
+import io.idempotent.internal.server.jpa.HibernateFactories;
+import io.idempotent.internal.server.quarkus.ReactiveTransactions;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.BareServer;
 import io.idempotent.testing.ChangedProduct;

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server;
 
-import io.idempotent.internal.server.jpa.PersistenceUnits;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -19,6 +18,7 @@ import io.idempotent.internal.server.DeclaredDatasources.InJndi;
 import io.idempotent.internal.server.DeclaredDatasources.OfBean;
 import io.idempotent.internal.server.DeclaredDatasources.OfOtherUnit;
 import io.idempotent.internal.server.DeclaredDatasources.Reference;
+import io.idempotent.internal.server.jpa.PersistenceUnits;
 import io.idempotent.testing.JtaServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server;
 
-import io.idempotent.internal.server.quarkus.EventLoop;
-import io.idempotent.internal.server.quarkus.Quarkus;
-import io.idempotent.internal.server.payara.GlassFish;
 import java.util.Optional;
 
+import io.idempotent.internal.server.payara.GlassFish;
+import io.idempotent.internal.server.quarkus.EventLoop;
+import io.idempotent.internal.server.quarkus.Quarkus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 
-import io.idempotent.internal.store.doubt.InDoubtRecords.InDoubtRecord;
 import io.idempotent.internal.protocol.store.KeyHint;
+import io.idempotent.internal.store.doubt.InDoubtRecords.InDoubtRecord;
 import io.idempotent.internal.store.sql.admin.SqlAdmin;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;

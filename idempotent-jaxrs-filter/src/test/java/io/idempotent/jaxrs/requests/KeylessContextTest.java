@@ -73,7 +73,11 @@ public class KeylessContextTest {
         private static String describe(IdempotencyContext call) {
             assertThat(call.childKey("card")).isEqualTo(call.childKey("card")).isNotEqualTo(call.childKey("bonus"));
             return String.join(
-                    " ", call.operation(), "active=" + call.isActive(), "owner=" + call.isOwner(), call.childKey("card"));
+                    " ",
+                    call.operation(),
+                    "active=" + call.isActive(),
+                    "owner=" + call.isOwner(),
+                    call.childKey("card"));
         }
     }
 

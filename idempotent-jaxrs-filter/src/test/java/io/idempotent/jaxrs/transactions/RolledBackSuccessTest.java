@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.transactions;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +27,7 @@ import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

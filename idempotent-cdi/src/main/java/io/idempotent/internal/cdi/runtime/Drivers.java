@@ -2,10 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi.runtime;
 
-import io.idempotent.internal.feature.datasource.SecondDatasource;
-import io.idempotent.internal.feature.batch.BatchServices;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
@@ -15,8 +14,10 @@ import java.util.function.Supplier;
 import io.idempotent.internal.feature.async.AsyncDriver;
 import io.idempotent.internal.feature.async.StageGuard;
 import io.idempotent.internal.feature.batch.BatchDriver;
+import io.idempotent.internal.feature.batch.BatchServices;
 import io.idempotent.internal.feature.batch.JointClaims;
 import io.idempotent.internal.feature.childkey.ChildKeys;
+import io.idempotent.internal.feature.datasource.SecondDatasource;
 import io.idempotent.internal.feature.http.EarlierRecords;
 import io.idempotent.internal.feature.http.HttpDriver;
 import io.idempotent.internal.feature.http.KeyUseCheck;
@@ -34,30 +35,30 @@ import io.idempotent.internal.feature.waiting.RecordReads;
 import io.idempotent.internal.feature.waiting.SkipCheck;
 import io.idempotent.internal.feature.waiting.Waiters;
 import io.idempotent.internal.feature.waiting.WaitingLines;
+import io.idempotent.internal.protocol.Admission;
 import io.idempotent.internal.protocol.Attempt;
 import io.idempotent.internal.protocol.AttemptListener;
-import io.idempotent.internal.protocol.CommitPoint;
-import io.idempotent.internal.protocol.EventPublisher;
-import io.idempotent.internal.protocol.JoinedCalls;
-import io.idempotent.internal.protocol.OutcomeRecorder;
-import io.idempotent.internal.protocol.Renewals;
-import io.idempotent.internal.protocol.RunningCalls;
-import io.idempotent.internal.protocol.UnreleasedKeys;
-import io.idempotent.internal.protocol.Admission;
 import io.idempotent.internal.protocol.AttemptStack;
 import io.idempotent.internal.protocol.AttemptStarter;
 import io.idempotent.internal.protocol.CallDriver;
 import io.idempotent.internal.protocol.CallListener;
+import io.idempotent.internal.protocol.CommitPoint;
 import io.idempotent.internal.protocol.Conclusion;
 import io.idempotent.internal.protocol.DriverContext;
+import io.idempotent.internal.protocol.EventPublisher;
 import io.idempotent.internal.protocol.Gate;
 import io.idempotent.internal.protocol.HeldKeys;
+import io.idempotent.internal.protocol.JoinedCalls;
 import io.idempotent.internal.protocol.KeySource;
+import io.idempotent.internal.protocol.OutcomeRecorder;
+import io.idempotent.internal.protocol.Renewals;
 import io.idempotent.internal.protocol.Reporting;
+import io.idempotent.internal.protocol.RunningCalls;
 import io.idempotent.internal.protocol.StoreClient;
 import io.idempotent.internal.protocol.SyncDriver;
-import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.protocol.Transaction;
+import io.idempotent.internal.protocol.UnreleasedKeys;
+import io.idempotent.internal.protocol.operation.Operation;
 
 /**
  * Creates and holds the objects that run one application's idempotent calls: one driver each for synchronous,
@@ -108,7 +109,7 @@ public final class Drivers {
         SkipCheck skips = new SkipCheck(unreleased, reads, recorder);
         StageGuard stages = new StageGuard(background);
         AtomicReference<CallListener> listener = new AtomicReference<>(CallListener.NONE);
-        Reporting reporting = new Reporting(running, events, listener::get);
+        Reporting reporting = new Reporting(running, events, () -> Objects.requireNonNull(listener.get()));
 
         // Each chain is built from the store outwards, so a call passes its lines from the last to the first.
         KeySource store = new StoreClient(ticker);
@@ -121,8 +122,8 @@ public final class Drivers {
         firstTry = skips.pastSnapshot(firstTry);
         firstTry = afterPendingEnd(recorder, firstTry);
 
-        Conclusion conclusion = new AttemptStarter(
-                renewals, recorder, ticker, stack, events, attempt -> follow(attempt, stages));
+        Conclusion conclusion =
+                new AttemptStarter(renewals, recorder, ticker, stack, events, attempt -> follow(attempt, stages));
         conclusion = ChildKeys.unlessReused(recorder, conclusion);
         conclusion = jobs.pastOldRuns(store, conclusion);
 
@@ -143,7 +144,8 @@ public final class Drivers {
         this.sync = new SyncDriver(context, joinedCalls, new JpaResults(seesEclipseLink, CommitPoint::writeResultNow));
         this.async = new AsyncDriver(context, joinedCalls, background, stages);
         this.http = new HttpDriver(context, sync, async);
-        this.batches = new BatchServices(() -> new BatchDriver(context, sync, claims), sync::isInTransaction, waiting.pause());
+        this.batches =
+                new BatchServices(() -> new BatchDriver(context, sync, claims), sync::isInTransaction, waiting.pause());
     }
 
     /** Keeps an immediate retry from being rejected, while a background thread records the end of its last attempt. */

@@ -2,13 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi.runtime;
 
-import io.idempotent.internal.feature.http.EnclosingKey;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 import io.idempotent.IdempotencyContext;
 import io.idempotent.internal.feature.childkey.ChildKeys;
+import io.idempotent.internal.feature.http.EnclosingKey;
 import io.idempotent.internal.protocol.Attempt;
 import io.idempotent.internal.protocol.StoreState;
 

@@ -2,13 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check.changes;
 
-import io.idempotent.internal.declaration.DeployedOperation;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 import io.idempotent.KeyType;
+import io.idempotent.internal.declaration.DeployedOperation;
 import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.store.sql.admin.SqlKeyShapes;

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check.changes;
 
-import io.idempotent.internal.declaration.DeployedOperation;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
+import io.idempotent.internal.declaration.DeployedOperation;
 import io.idempotent.internal.feature.datasource.Datasource;
 import io.idempotent.internal.feature.datasource.Datasources;
 import io.idempotent.internal.store.sql.SqlStore;

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.check.changes;
 
-import io.idempotent.internal.declaration.DeployedOperation;
 import java.util.Collection;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -11,6 +10,7 @@ import java.util.stream.Collectors;
 
 import io.idempotent.internal.check.BeanClassCheck;
 import io.idempotent.internal.declaration.BeanMethod;
+import io.idempotent.internal.declaration.DeployedOperation;
 import io.idempotent.internal.store.sql.admin.SqlOperationNames;
 import io.idempotent.internal.support.settings.Binding;
 import io.idempotent.internal.support.settings.Findings;

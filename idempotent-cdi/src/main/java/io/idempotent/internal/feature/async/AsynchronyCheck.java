@@ -2,12 +2,14 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.async;
 
-import java.util.Set;
-import io.idempotent.internal.declaration.ProblemReport;
 import java.util.Optional;
+import java.util.Set;
+
 import io.idempotent.internal.declaration.BeanMethod;
-import io.idempotent.internal.support.settings.Message;
+import io.idempotent.internal.declaration.ProblemReport;
 import io.idempotent.internal.protocol.operation.Definition;
+import io.idempotent.internal.support.settings.Message;
+
 /**
  * Rejects a method that returns before it has run, unless it returns a {@code CompletionStage} or {@code Uni}. Its
  * caller would never learn that the call was rejected or has failed.
@@ -36,7 +38,6 @@ public record AsynchronyCheck(BeanMethod method, Definition definition, ProblemR
     private static final String SCHEDULE_WOULD_END =
             "a result or an exception ends the schedule of @Asynchronous(runAt = ...), so the job would stop; remove"
                     + " @Idempotent here, call an @Idempotent method of another bean, and catch its exceptions";
-
 
     public void run() {
         Optional<String> annotation = findAsynchronousAnnotation();

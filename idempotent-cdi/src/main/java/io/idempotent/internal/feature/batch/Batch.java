@@ -23,9 +23,9 @@ import io.idempotent.Refusal;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.feature.batch.BatchDriver.Boundary;
 import io.idempotent.internal.feature.batch.BatchDriver.Item;
+import io.idempotent.internal.feature.tenant.TenantCheck;
 import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.protocol.operation.Operation;
-import io.idempotent.internal.feature.tenant.TenantCheck;
 import io.idempotent.internal.support.types.NotThreadSafe;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,9 @@
 package io.idempotent.internal.feature.batch;
 
 import java.util.Optional;
+
 import io.idempotent.internal.protocol.operation.Call;
+
 /** A {@code KeyedCall} of the library, which a batch can run as one of its items. */
 public interface BatchItem {
     boolean belongsTo(String operation);

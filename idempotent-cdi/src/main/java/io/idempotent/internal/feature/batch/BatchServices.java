@@ -2,10 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.batch;
 
-import java.util.function.Supplier;
-import java.util.function.Consumer;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
 /**
  * What a batch needs of the running library.
  *

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.datasource;
 
-import io.idempotent.internal.store.sql.admin.KnownOperations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +13,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.idempotent.DocumentNumbers;
+import io.idempotent.internal.feature.datasource.database.OpenDatabase;
 import io.idempotent.internal.feature.reconcile.ReconciliationJob;
+import io.idempotent.internal.operator.OperatorRecords;
 import io.idempotent.internal.protocol.EventPublisher;
 import io.idempotent.internal.protocol.operation.Operation;
-import io.idempotent.internal.feature.datasource.database.OpenDatabase;
 import io.idempotent.internal.store.sql.SqlStore;
-import io.idempotent.internal.operator.OperatorRecords;
+import io.idempotent.internal.store.sql.admin.KnownOperations;
 import io.idempotent.internal.store.sql.admin.PacedPurge;
 import io.idempotent.internal.store.sql.admin.Purge;
 import io.idempotent.internal.store.sql.admin.SqlAdmin;
@@ -87,10 +87,7 @@ public final class DatabaseFactory {
         DocumentNumbers numbers = SqlAdmin.of(sql).numbers(tenant, settings.numberBlock());
         OperatorRecords records = SqlAdmin.of(sql)
                 .records(
-                        durable,
-                        application.known(),
-                        events,
-                        settings.records().showsKeys());
+                        durable, application.known(), events, settings.records().showsKeys());
         ReconciliationJob reconciliation = new ReconciliationJob(
                 SqlAdmin.of(sql).doubts(), application.reconciled(), reconciler, events, settings.reconcile());
         PacedPurge pacedPurge = PacedPurge.of(purge, purgeInterval(), sql::acquiredKeys);

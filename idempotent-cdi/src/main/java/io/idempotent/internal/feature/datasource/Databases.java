@@ -5,10 +5,10 @@ package io.idempotent.internal.feature.datasource;
 import java.time.Duration;
 import java.util.List;
 
-import io.idempotent.internal.operator.StoreStatus;
 import io.idempotent.internal.feature.datasource.database.LazyDatabase;
 import io.idempotent.internal.feature.datasource.database.OpenDatabase;
 import io.idempotent.internal.operator.OperatorRecords;
+import io.idempotent.internal.operator.StoreStatus;
 import io.idempotent.internal.support.background.Background;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.spi.IdempotencyStore;

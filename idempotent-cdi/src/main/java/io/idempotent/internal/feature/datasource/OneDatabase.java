@@ -14,11 +14,11 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-import io.idempotent.internal.operator.StoreStatus;
 import io.idempotent.internal.feature.datasource.database.LazyDatabase;
 import io.idempotent.internal.feature.datasource.database.OpenDatabase;
-import io.idempotent.internal.store.sql.SqlStore;
 import io.idempotent.internal.operator.OperatorRecords;
+import io.idempotent.internal.operator.StoreStatus;
+import io.idempotent.internal.store.sql.SqlStore;
 import io.idempotent.internal.store.sql.admin.PacedPurge;
 import io.idempotent.internal.store.sql.admin.SqlAdmin;
 import io.idempotent.internal.store.sql.schema.SchemaState;

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-import io.idempotent.internal.store.sql.dialect.Dialects;
-import io.idempotent.internal.store.sql.schema.DatabaseLocation;
 import io.idempotent.internal.server.DeclaredDatasources;
 import io.idempotent.internal.server.DeclaredDatasources.Declaration;
-import io.idempotent.internal.server.jpa.PersistenceUnits;
 import io.idempotent.internal.server.ServerNames;
+import io.idempotent.internal.server.jpa.PersistenceUnits;
+import io.idempotent.internal.store.sql.dialect.Dialects;
+import io.idempotent.internal.store.sql.schema.DatabaseLocation;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.ServerLookup;

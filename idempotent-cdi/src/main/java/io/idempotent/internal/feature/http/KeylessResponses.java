@@ -2,16 +2,18 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.http;
 
-import io.idempotent.internal.bridge.ForwardingFormat;
-import java.util.stream.IntStream;
-import io.idempotent.internal.bridge.AnswerFormat;
-import io.idempotent.internal.bridge.PendingAnswer;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.idempotent.spi.Bytes;
 import java.lang.reflect.Type;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import io.idempotent.internal.bridge.AnswerFormat;
+import io.idempotent.internal.bridge.ForwardingFormat;
+import io.idempotent.internal.bridge.PendingAnswer;
+import io.idempotent.spi.Bytes;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Classifies the statuses of a call whose key header is optional and missing. They decide on its transaction as they
  * would with a key, but no response is stored.

@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.http;
 
-import io.idempotent.internal.declaration.BeanMethod;
-import io.idempotent.internal.declaration.ProblemReport;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -11,6 +9,8 @@ import java.util.stream.Stream;
 
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.declaration.BeanMethod;
+import io.idempotent.internal.declaration.ProblemReport;
 import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;

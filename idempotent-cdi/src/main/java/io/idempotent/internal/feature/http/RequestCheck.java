@@ -3,16 +3,18 @@
 package io.idempotent.internal.feature.http;
 
 import java.util.Set;
-import io.idempotent.internal.declaration.ProblemReport;
-import io.idempotent.internal.support.settings.Problem;
+import java.util.regex.Pattern;
+
 import io.idempotent.AnonymousAccess;
+import io.idempotent.KeyType;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.declaration.BeanMethod;
 import io.idempotent.internal.declaration.DeploymentContext;
-import io.idempotent.internal.support.settings.Message;
-import java.util.regex.Pattern;
-import io.idempotent.KeyType;
+import io.idempotent.internal.declaration.ProblemReport;
 import io.idempotent.internal.protocol.operation.Definition;
+import io.idempotent.internal.support.settings.Message;
+import io.idempotent.internal.support.settings.Problem;
+
 /** Checks the attributes of a method that concern HTTP requests. */
 public record RequestCheck(BeanMethod method, Definition definition, DeploymentContext context, ProblemReport check) {
     /**
@@ -23,7 +25,6 @@ public record RequestCheck(BeanMethod method, Definition definition, DeploymentC
 
     /** Matches a valid header name, which RFC 9110 calls a token. */
     private static final Pattern HEADER_NAME = Pattern.compile("[\\w!#$%&'*+.^`|~-]+");
-
 
     /**
      * Returns whether this resource method takes its key from its arguments and returns a response that is replayed to

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.http;
 
-import io.idempotent.internal.declaration.BeanMethod;
 import java.lang.reflect.AnnotatedElement;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 import io.idempotent.KeyType;
+import io.idempotent.internal.declaration.BeanMethod;
 import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.support.settings.Findings;
 import io.idempotent.internal.support.settings.Message;

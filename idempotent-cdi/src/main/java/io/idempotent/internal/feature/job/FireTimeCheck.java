@@ -2,9 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.job;
 
-import io.idempotent.internal.declaration.BeanMethod;
-import io.idempotent.internal.declaration.ProblemReport;
-import io.idempotent.internal.server.ScheduledMethods;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -13,7 +10,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.idempotent.IdempotencyKey;
+import io.idempotent.internal.declaration.BeanMethod;
+import io.idempotent.internal.declaration.ProblemReport;
 import io.idempotent.internal.protocol.operation.Definition;
+import io.idempotent.internal.server.ScheduledMethods;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.types.ClassFile;
 import io.idempotent.internal.value.key.KeyTemplate;
@@ -41,7 +41,8 @@ public final class FireTimeCheck {
                 "period = \"schedule\" needs the next tick, but no EJB timer or single Quarkus trigger calls the method."
                         + " Pass the scheduler's Timer or ScheduledExecution as a parameter, or set 'period' to a"
                         + " duration, which silently skips further calls within that time, even a start by hand");
-        boolean hasSeveralSchedules = definition.followsSchedule() && ScheduledMethods.declaresSeveralTimers(method.method());
+        boolean hasSeveralSchedules =
+                definition.followsSchedule() && ScheduledMethods.declaresSeveralTimers(method.method());
         boolean isOneJob = definition.hasPeriod() && definition.key().isEmpty();
         check.rejectOrWarnIf(
                 isOneJob && hasSeveralSchedules,

@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.job;
 
-import io.idempotent.internal.operator.Instrument;
-import io.idempotent.internal.operator.Metrics;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -23,7 +21,9 @@ import io.idempotent.IdempotencyEvent;
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.PeriodicJob;
+import io.idempotent.internal.operator.Instrument;
 import io.idempotent.internal.operator.Instrument.Kind;
+import io.idempotent.internal.operator.Metrics;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.support.background.Background;
 import io.idempotent.internal.value.schedule.FixedPeriod;

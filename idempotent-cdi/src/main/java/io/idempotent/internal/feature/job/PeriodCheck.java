@@ -2,11 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.job;
 
-import io.idempotent.internal.declaration.ProblemReport;
-import io.idempotent.internal.support.settings.Message;
 import io.idempotent.Recovery;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.declaration.ProblemReport;
 import io.idempotent.internal.protocol.operation.Definition;
+import io.idempotent.internal.support.settings.Message;
+
 /** Rejects the attributes that cannot be combined with a period. */
 public final class PeriodCheck {
     private PeriodCheck() {}

@@ -2,13 +2,16 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.jpa;
 
-import io.idempotent.internal.declaration.ProblemReport;
-import io.idempotent.internal.declaration.BeanMethod;
 import java.util.Arrays;
-import io.idempotent.internal.support.settings.Message;
-import io.idempotent.TransactionBoundary;
-import jakarta.enterprise.event.TransactionPhase;
+
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.TransactionPhase;
+
+import io.idempotent.TransactionBoundary;
+import io.idempotent.internal.declaration.BeanMethod;
+import io.idempotent.internal.declaration.ProblemReport;
+import io.idempotent.internal.support.settings.Message;
+
 /** Warns of an observer that runs during the commit, when JPA may already have flushed. */
 public final class LateObserverCheck {
     private LateObserverCheck() {}

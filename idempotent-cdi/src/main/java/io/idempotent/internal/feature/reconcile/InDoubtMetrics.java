@@ -2,16 +2,17 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.reconcile;
 
-import io.idempotent.internal.operator.Instrument;
-import io.idempotent.internal.operator.Metrics;
-import java.util.HashMap;
-import java.util.Map;
 import java.time.Clock;
-import java.util.List;
-import java.util.function.Supplier;
-import java.util.function.Function;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import io.idempotent.internal.operator.Instrument;
 import io.idempotent.internal.operator.Instrument.Kind;
+import io.idempotent.internal.operator.Metrics;
 import io.idempotent.spi.Monitoring.InDoubt;
 
 /** Defines the metrics of the calls whose outcome is unknown. */

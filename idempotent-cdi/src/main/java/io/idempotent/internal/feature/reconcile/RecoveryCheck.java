@@ -2,14 +2,15 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.reconcile;
 
-import io.idempotent.internal.declaration.ProblemReport;
-import io.idempotent.internal.support.settings.Problem;
-import io.idempotent.Recovery;
 import io.idempotent.Durability;
+import io.idempotent.Recovery;
 import io.idempotent.internal.declaration.BeanMethod;
 import io.idempotent.internal.declaration.DeploymentContext;
-import io.idempotent.internal.support.settings.Message;
+import io.idempotent.internal.declaration.ProblemReport;
 import io.idempotent.internal.protocol.operation.Definition;
+import io.idempotent.internal.support.settings.Message;
+import io.idempotent.internal.support.settings.Problem;
+
 /** Checks that an operation with {@code recovery = RECONCILE} has what reconciliation needs. */
 public final class RecoveryCheck {
     private RecoveryCheck() {}
@@ -33,7 +34,9 @@ public final class RecoveryCheck {
 
     private static void checkReconciler(Definition definition, DeploymentContext context, ProblemReport check) {
         if (context.settings().hasCustomStore()) {
-            check.rejectIf(true, Message.RECONCILE_WITH_CUSTOM_STORE,
+            check.rejectIf(
+                    true,
+                    Message.RECONCILE_WITH_CUSTOM_STORE,
                     "recovery = RECONCILE needs the library's SQL store, because a custom store cannot list calls in"
                             + " doubt; set recovery = RETRY if the remote system deduplicates by a child key, or"
                             + " replace idempotent.store=custom with idempotent.datasource if your methods write to"

@@ -15,8 +15,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import io.idempotent.internal.support.background.DaemonThreads;
 import io.idempotent.internal.server.NamingContext;
+import io.idempotent.internal.support.background.DaemonThreads;
 
 /**
  * Runs the same work for each tenant's database in turn, on background threads that are not switched to any tenant. If

@@ -17,9 +17,9 @@ import java.util.function.LongSupplier;
 
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
-import io.idempotent.internal.operator.StoreStatus;
 import io.idempotent.internal.feature.datasource.database.OpenDatabase;
 import io.idempotent.internal.feature.tenant.TenantDatabase.Health;
+import io.idempotent.internal.operator.StoreStatus;
 import io.idempotent.internal.store.sql.admin.SqlAdmin;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Monitoring.InDoubt;

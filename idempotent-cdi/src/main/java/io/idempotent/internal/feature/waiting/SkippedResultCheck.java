@@ -2,12 +2,14 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.waiting;
 
-import io.idempotent.internal.declaration.ProblemReport;
-import io.idempotent.internal.value.outcome.OutcomeFormat;
-import io.idempotent.internal.support.settings.Message;
-import io.idempotent.WhenInProgress;
 import java.lang.reflect.Type;
+
+import io.idempotent.WhenInProgress;
+import io.idempotent.internal.declaration.ProblemReport;
 import io.idempotent.internal.protocol.operation.Definition;
+import io.idempotent.internal.support.settings.Message;
+import io.idempotent.internal.value.outcome.OutcomeFormat;
+
 /** Checks {@code whenInProgress = SKIP}. A skipped duplicate gets no result, so the method must return {@code void} or an {@code Optional}. */
 public final class SkippedResultCheck {
     private SkippedResultCheck() {}

@@ -2,11 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server.helidon;
 
-import io.idempotent.internal.server.jpa.HibernateFactories;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 
+import io.idempotent.internal.server.jpa.HibernateFactories;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.ServerLookup;

@@ -2,9 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server.jpa;
 
-import io.idempotent.internal.server.liberty.LibertyCallbacks;
-import io.idempotent.internal.server.Product;
-import io.idempotent.internal.server.payara.PayaraCallbacks;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -14,6 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.server.Product;
+import io.idempotent.internal.server.liberty.LibertyCallbacks;
+import io.idempotent.internal.server.payara.PayaraCallbacks;
 import org.jspecify.annotations.Nullable;
 
 /**

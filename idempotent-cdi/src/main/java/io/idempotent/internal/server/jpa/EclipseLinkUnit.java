@@ -2,10 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server.jpa;
 
-import io.idempotent.internal.server.Product;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Optional;
+
+import io.idempotent.internal.server.Product;
 
 /**
  * A unit of work of EclipseLink that the commit has flushed. It can be put into the state that it has during a flush. A

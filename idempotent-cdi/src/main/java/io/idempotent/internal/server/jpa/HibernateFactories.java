@@ -2,9 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server.jpa;
 
-import io.idempotent.internal.server.quarkus.Quarkus;
-import io.idempotent.internal.server.Product;
-import io.idempotent.internal.support.settings.ServerLookup;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+
+import io.idempotent.internal.server.Product;
+import io.idempotent.internal.server.quarkus.Quarkus;
+import io.idempotent.internal.support.settings.ServerLookup;
 
 /**
  * Finds the application's Hibernate factories. Hibernate skips the flush of a closed factory without an error, and the

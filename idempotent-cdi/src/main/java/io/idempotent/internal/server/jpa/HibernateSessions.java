@@ -2,11 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server.jpa;
 
-import io.idempotent.internal.server.quarkus.Quarkus;
+import java.util.List;
+
 import io.idempotent.internal.server.Product;
 import io.idempotent.internal.server.helidon.Helidon;
 import io.idempotent.internal.server.payara.PayaraCallbacks;
-import java.util.List;
+import io.idempotent.internal.server.quarkus.Quarkus;
 
 /**
  * Finds out whether a Hibernate session has joined the calling thread's transaction. A session registers a callback

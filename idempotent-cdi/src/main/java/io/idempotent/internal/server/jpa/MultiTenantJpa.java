@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server.jpa;
 
-import io.idempotent.internal.server.quarkus.Quarkus;
-import io.idempotent.internal.server.Product;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
+import io.idempotent.internal.server.Product;
+import io.idempotent.internal.server.quarkus.Quarkus;
 import io.idempotent.internal.support.types.XmlElement;
 import org.eclipse.microprofile.config.Config;
 

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server.jpa;
 
-import io.idempotent.internal.server.ArchiveFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -14,6 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLStreamException;
 
+import io.idempotent.internal.server.ArchiveFiles;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.Warnings;

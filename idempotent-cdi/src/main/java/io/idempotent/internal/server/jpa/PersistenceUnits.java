@@ -2,13 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server.jpa;
 
-import io.idempotent.internal.server.quarkus.Quarkus;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
+import io.idempotent.internal.server.quarkus.Quarkus;
 import io.idempotent.internal.support.types.XmlElement;
 import org.eclipse.microprofile.config.Config;
 

@@ -2,9 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server.jpa;
 
-import io.idempotent.internal.server.Product;
-import io.idempotent.internal.support.types.InstanceFields;
-import io.idempotent.internal.support.settings.ServerLookup;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
@@ -20,8 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
+import io.idempotent.internal.server.Product;
+import io.idempotent.internal.support.settings.ServerLookup;
 import io.idempotent.internal.support.types.CollectionViews;
 import io.idempotent.internal.support.types.DeclaredTypes;
+import io.idempotent.internal.support.types.InstanceFields;
 import io.idempotent.internal.support.types.JdkClasses;
 import io.idempotent.internal.support.types.NotThreadSafe;
 import io.idempotent.internal.support.types.PerClass;
@@ -182,8 +182,7 @@ public final class UnloadedRelations {
     /** Of a JPA provider's own fields, only those are followed in which a collection has its loaded elements. */
     private static List<Field> findDataFields(Class<?> type) {
         return InstanceFields.of(type)
-                .filter(field ->
-                        !Modifier.isTransient(field.getModifiers()))
+                .filter(field -> !Modifier.isTransient(field.getModifiers()))
                 .filter(field -> !field.getType().isPrimitive() && !Weaving.isWoven(field))
                 .filter(field -> !Weaving.isOfProvider(field) || field.getName().equals("delegate"))
                 .filter(Field::trySetAccessible)

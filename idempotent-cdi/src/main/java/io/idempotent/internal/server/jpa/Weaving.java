@@ -2,14 +2,14 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server.jpa;
 
-import io.idempotent.internal.server.Product;
-import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.util.List;
 
+import io.idempotent.internal.server.Product;
 import io.idempotent.internal.support.types.DeclaredTypes;
+import io.idempotent.internal.support.types.InstanceFields;
 
 /**
  * Recognizes the fields, methods and proxies that persistence providers and other bytecode tools add to an

@@ -2,12 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server.liberty;
 
-import io.idempotent.internal.server.Product;
-import io.idempotent.internal.support.settings.ServerLookup;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+
+import io.idempotent.internal.server.Product;
+import io.idempotent.internal.support.settings.ServerLookup;
 
 /**
  * Lists the callbacks of the calling thread's transaction on Open Liberty. Jakarta Transactions has no method for that,
@@ -17,7 +18,8 @@ import java.util.stream.Stream;
  */
 public final class LibertyCallbacks {
     private static final String FACTORY = "com.ibm.tx.jta.TransactionManagerFactory";
-    private static final Optional<Class<?>> MANAGERS = ServerLookup.findClass(FACTORY, LibertyCallbacks.class.getClassLoader());
+    private static final Optional<Class<?>> MANAGERS =
+            ServerLookup.findClass(FACTORY, LibertyCallbacks.class.getClassLoader());
 
     private LibertyCallbacks() {}
 

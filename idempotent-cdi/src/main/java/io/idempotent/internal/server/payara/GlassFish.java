@@ -2,9 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server.payara;
 
-import io.idempotent.internal.server.quarkus.Quarkus;
 import java.util.concurrent.ThreadFactory;
 
+import io.idempotent.internal.server.quarkus.Quarkus;
 import io.idempotent.internal.support.settings.ServerLookup;
 
 /**

@@ -2,10 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server.payara;
 
-import io.idempotent.internal.server.Product;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
+import io.idempotent.internal.server.Product;
 
 /**
  * Lists the callbacks of a transaction on Payara or GlassFish. Jakarta Transactions has no method for that, so this class

@@ -2,12 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server.quarkus;
 
-import io.idempotent.internal.support.settings.ServerLookup;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
+import io.idempotent.internal.support.settings.ServerLookup;
 import org.jspecify.annotations.Nullable;
 
 /**

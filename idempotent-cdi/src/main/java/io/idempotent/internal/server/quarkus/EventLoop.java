@@ -2,13 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server.quarkus;
 
-import io.idempotent.internal.server.Product;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.List;
 import java.util.Optional;
 
+import io.idempotent.internal.server.Product;
 import io.idempotent.internal.support.types.DeclaredTypes;
 
 /**

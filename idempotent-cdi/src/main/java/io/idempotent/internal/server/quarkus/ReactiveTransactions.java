@@ -2,14 +2,14 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server.quarkus;
 
-import io.idempotent.internal.server.Product;
-import io.idempotent.internal.support.settings.ServerLookup;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import io.idempotent.internal.server.Product;
+import io.idempotent.internal.support.settings.ServerLookup;
 import io.idempotent.internal.support.types.PerClass;
 
 /**
@@ -36,7 +36,8 @@ public final class ReactiveTransactions {
     private static final String FLAG = readDeclaredFlag().orElse("hibernate.reactive.methodTransactional");
 
     /** Whether the application can have reactive transactions. Other users of Vert.x need no warning. */
-    private static final boolean ARE_POSSIBLE = ServerLookup.findClass(HIBERNATE, LOADER).isPresent() || hasExtension();
+    private static final boolean ARE_POSSIBLE =
+            ServerLookup.findClass(HIBERNATE, LOADER).isPresent() || hasExtension();
 
     private static final PerClass<Optional<Method>> GETTERS = new PerClass<>(type -> Arrays.stream(type.getMethods())
             .filter(method -> method.getName().equals("currentTransaction") && method.getParameterCount() == 0)

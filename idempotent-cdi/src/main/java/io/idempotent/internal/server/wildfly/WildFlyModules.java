@@ -2,8 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server.wildfly;
 
-import io.idempotent.internal.server.Product;
 import java.util.Optional;
+
+import io.idempotent.internal.server.Product;
 
 /**
  * Finds the class loader of a WAR through WildFly's module system. The library needs that loader when WildFly builds

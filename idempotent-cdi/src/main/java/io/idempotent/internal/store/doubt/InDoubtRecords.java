@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.doubt;
 
-import io.idempotent.internal.protocol.store.KeyText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
+import io.idempotent.internal.protocol.store.KeyText;
 import io.idempotent.internal.value.key.DigestEncoder;
 import io.idempotent.spi.Doubt;
 import io.idempotent.spi.DoubtfulAttempt;

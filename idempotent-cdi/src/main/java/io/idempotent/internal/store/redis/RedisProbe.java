@@ -59,7 +59,6 @@ public final class RedisProbe {
      */
     private static final int KEY_COUNT = 8;
 
-
     /** Matches the end of a Redisson error message, which quotes the command that was sent and must not be logged. */
     private static final Pattern SENT = Pattern.compile("(?s)(\\.? channel:| script:| Check connection|,? command:).*");
 

@@ -2,11 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.redis;
 
-import java.util.stream.Collectors;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -25,9 +25,7 @@ final class RedissonAddresses extends Config {
 
     /** Describes the first address that Redisson would reject or misread, and quotes no address. */
     Optional<String> findProblem() {
-        return addresses()
-                .flatMap(address -> address.findProblem().stream())
-                .findFirst();
+        return addresses().flatMap(address -> address.findProblem().stream()).findFirst();
     }
 
     /** Lists the hosts and ports, without users and passwords. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+
 import io.idempotent.internal.protocol.store.KeyHint;
 import io.idempotent.internal.protocol.store.RetentionMargin;
 import io.idempotent.internal.protocol.store.TransactionGuard.Written;

@@ -6,8 +6,8 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-import io.idempotent.internal.store.sql.statement.TextEncoding;
 import io.idempotent.internal.server.payara.PayaraPool;
+import io.idempotent.internal.store.sql.statement.TextEncoding;
 
 /**
  * What startup has found out about a database, its driver and its connection pool.

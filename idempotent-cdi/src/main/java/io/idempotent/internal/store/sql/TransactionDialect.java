@@ -8,6 +8,7 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+
 import io.idempotent.spi.Hold;
 
 /** What a database reveals about the caller's transaction, so that a silent rollback is noticed. */

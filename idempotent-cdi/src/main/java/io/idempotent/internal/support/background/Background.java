@@ -21,8 +21,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-import io.idempotent.internal.server.payara.GlassFishExecutor;
 import io.idempotent.internal.server.NamingContext;
+import io.idempotent.internal.server.payara.GlassFishExecutor;
 import io.idempotent.internal.server.payara.PayaraConnectionLists;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;

@@ -2,8 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.support.settings;
 
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
+
+import org.jspecify.annotations.Nullable;
 
 /** Looks up beans and JNDI resources. */
 public interface ServerLookup {

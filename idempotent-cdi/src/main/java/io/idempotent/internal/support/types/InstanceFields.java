@@ -2,10 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.support.types;
 
-import java.lang.reflect.Modifier;
 import java.lang.reflect.Field;
-import org.jspecify.annotations.Nullable;
+import java.lang.reflect.Modifier;
 import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
 /** Lists and reads the fields that make up an object. Keys and results are both built from them. */
 public final class InstanceFields {
     private InstanceFields() {}

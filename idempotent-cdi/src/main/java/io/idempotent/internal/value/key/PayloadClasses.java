@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.key;
 
-import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
@@ -19,6 +18,7 @@ import java.util.stream.Collectors;
 
 import io.idempotent.internal.server.jpa.Weaving;
 import io.idempotent.internal.support.types.DeclaredTypes;
+import io.idempotent.internal.support.types.InstanceFields;
 import io.idempotent.internal.support.types.JdkClasses;
 import io.idempotent.internal.support.types.PerClass;
 import io.idempotent.internal.support.types.Transients;
@@ -150,10 +150,10 @@ final class PayloadClasses {
         if (isDelegate(field)) {
             return properties.read(owner, name);
         }
-if (properties.names().contains(name)) {
-                load(owner, name, properties);
-            }
- return InstanceFields.read(field, owner);
+        if (properties.names().contains(name)) {
+            load(owner, name, properties);
+        }
+        return InstanceFields.read(field, owner);
     }
 
     /**

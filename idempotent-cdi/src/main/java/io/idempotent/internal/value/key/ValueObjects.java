@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.key;
 
-import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
@@ -13,6 +12,7 @@ import java.util.function.Consumer;
 
 import io.idempotent.internal.server.jpa.Weaving;
 import io.idempotent.internal.support.types.DeclaredTypes;
+import io.idempotent.internal.support.types.InstanceFields;
 import io.idempotent.internal.support.types.JdkClasses;
 import io.idempotent.internal.support.types.PerClass;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.key;
 
-import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.util.HashMap;
@@ -17,6 +16,7 @@ import javax.xml.datatype.XMLGregorianCalendar;
 import javax.xml.namespace.QName;
 
 import io.idempotent.internal.support.types.DeclaredTypes;
+import io.idempotent.internal.support.types.InstanceFields;
 import io.idempotent.internal.support.types.PerClass;
 import io.idempotent.internal.support.types.UnusableValueException;
 import org.jspecify.annotations.Nullable;

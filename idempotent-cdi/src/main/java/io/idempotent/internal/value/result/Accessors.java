@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.result;
 
-import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -15,6 +14,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 import io.idempotent.internal.server.jpa.Weaving;
+import io.idempotent.internal.support.types.InstanceFields;
 import io.idempotent.internal.support.types.Kotlin;
 import io.idempotent.internal.support.types.PerClass;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,8 @@ final class Accessors {
                     && method.trySetAccessible())
             .toList());
 
-    private static final PerClass<List<Field>> ASSIGNABLE = new PerClass<>(type -> InstanceFields.of(type).filter(field -> !Modifier.isFinal(field.getModifiers()) && field.trySetAccessible())
+    private static final PerClass<List<Field>> ASSIGNABLE = new PerClass<>(type -> InstanceFields.of(type)
+            .filter(field -> !Modifier.isFinal(field.getModifiers()) && field.trySetAccessible())
             .toList());
 
     private Accessors() {}

@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.result;
 
-import io.idempotent.internal.support.types.InstanceFields;
-import io.idempotent.internal.support.settings.ServerLookup;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -28,7 +26,9 @@ import java.util.TimeZone;
 import java.util.function.UnaryOperator;
 
 import io.idempotent.internal.server.jpa.Weaving;
+import io.idempotent.internal.support.settings.ServerLookup;
 import io.idempotent.internal.support.types.DeclaredTypes;
+import io.idempotent.internal.support.types.InstanceFields;
 import io.idempotent.internal.support.types.JdkClasses;
 import io.idempotent.internal.support.types.JsonTree;
 import io.idempotent.internal.support.types.Kotlin;
@@ -374,7 +374,9 @@ public final class Comparison {
             Method isInitialized = field.getType().getMethod("isInitialized");
             Method getValue = field.getType().getMethod("getValue");
             return Boolean.TRUE.equals(isInitialized.invoke(InstanceFields.read(field, first)))
-                    ? compareValues(getValue.invoke(InstanceFields.read(field, first)), getValue.invoke(InstanceFields.read(field, again)))
+                    ? compareValues(
+                            getValue.invoke(InstanceFields.read(field, first)),
+                            getValue.invoke(InstanceFields.read(field, again)))
                     : null;
         } catch (ReflectiveOperationException failure) {
             return " cannot be computed again";
@@ -490,7 +492,9 @@ public final class Comparison {
     public static boolean lacks(Object object, Object other) {
         return Arrays.stream(state(object))
                 .filter(field -> hasDefaultValue(field, object))
-                .anyMatch(field -> new Comparison().compareValues(InstanceFields.read(field, object), InstanceFields.read(field, other)) != null);
+                .anyMatch(field -> new Comparison()
+                                .compareValues(InstanceFields.read(field, object), InstanceFields.read(field, other))
+                        != null);
     }
 
     /** Returns whether the field is null, zero or false, as an element of a new array is. */

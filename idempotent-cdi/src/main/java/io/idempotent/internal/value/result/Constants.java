@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.result;
 
-import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.support.types.DeclaredTypes;
+import io.idempotent.internal.support.types.InstanceFields;
 import io.idempotent.internal.support.types.JdkClasses;
 import io.idempotent.internal.support.types.PerClass;
 import org.jspecify.annotations.Nullable;
@@ -214,8 +214,8 @@ final class Constants {
 
     private boolean haveEqualFields(Object constant, Object value) {
         return Arrays.stream(ResultFields.stateOf(type))
-                .allMatch(
-                        field -> Objects.equals(InstanceFields.read(field, constant), InstanceFields.read(field, value)));
+                .allMatch(field ->
+                        Objects.equals(InstanceFields.read(field, constant), InstanceFields.read(field, value)));
     }
 
     private static boolean isImmutable(Field field) {

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.result;
 
-import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -17,6 +16,7 @@ import java.util.stream.Stream;
 import jakarta.json.bind.annotation.JsonbCreator;
 import jakarta.json.bind.annotation.JsonbProperty;
 
+import io.idempotent.internal.support.types.InstanceFields;
 import io.idempotent.internal.support.types.PerClass;
 
 /**

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.result;
 
-import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.annotation.Annotation;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.AnnotatedElement;
@@ -37,6 +36,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.support.types.DeclaredTypes;
+import io.idempotent.internal.support.types.InstanceFields;
 import io.idempotent.internal.support.types.JdkClasses;
 import io.idempotent.internal.value.result.PlainValue.Place;
 import io.idempotent.internal.value.result.PlainValue.Property;
@@ -164,8 +164,7 @@ final class PlainTypes {
         if (constructor.isEmpty()) {
             return Optional.empty();
         }
-        List<Field> fields = new ArrayList<>(InstanceFields.of(raw)
-                .toList());
+        List<Field> fields = new ArrayList<>(InstanceFields.of(raw).toList());
         if (!raw.isRecord()) {
             fields.sort(ORDER_OF_JSONB);
         }

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.result;
 
-import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 
+import io.idempotent.internal.support.types.InstanceFields;
 import org.jspecify.annotations.Nullable;
 
 /**

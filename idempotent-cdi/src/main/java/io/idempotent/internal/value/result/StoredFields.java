@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.value.result;
 
-import io.idempotent.internal.support.types.InstanceFields;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
+import io.idempotent.internal.support.types.InstanceFields;
 import io.idempotent.internal.support.types.PerClass;
 import org.jspecify.annotations.Nullable;
 

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import jakarta.json.bind.annotation.JsonbCreator;
 import jakarta.json.bind.config.PropertyVisibilityStrategy;
 
-import io.idempotent.internal.server.quarkus.QuarkusAccessors;
 import io.idempotent.internal.server.jpa.Weaving;
+import io.idempotent.internal.server.quarkus.QuarkusAccessors;
 import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.support.types.JdkClasses;
 

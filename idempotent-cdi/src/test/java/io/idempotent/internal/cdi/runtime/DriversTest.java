@@ -2,32 +2,33 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi.runtime;
 
-import io.idempotent.internal.protocol.operation.KeyUse;
-import io.idempotent.internal.protocol.store.StaleSnapshotException;
 import java.time.Duration;
-import io.idempotent.internal.protocol.store.KeyHint;
-import io.idempotent.WhenSucceeded;
-import io.idempotent.WhenInProgress;
-import org.junit.jupiter.api.BeforeEach;
-import io.idempotent.internal.protocol.operation.Call;
-import java.util.Optional;
 import java.time.Instant;
-import io.idempotent.spi.Acquisition;
+import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.idempotent.IdempotencyEvent;
-import java.util.function.UnaryOperator;
-import io.idempotent.internal.protocol.store.Isolation;
-import io.idempotent.internal.protocol.SyncDriver;
-import org.junit.jupiter.api.Test;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
+
+import io.idempotent.IdempotencyEvent;
 import io.idempotent.IdempotencyEvent.Outcome;
+import io.idempotent.WhenInProgress;
+import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.protocol.CallDriver.Caller;
 import io.idempotent.internal.protocol.StagedApplication;
 import io.idempotent.internal.protocol.StagedDatabase;
+import io.idempotent.internal.protocol.SyncDriver;
+import io.idempotent.internal.protocol.operation.Call;
+import io.idempotent.internal.protocol.operation.KeyUse;
+import io.idempotent.internal.protocol.store.Isolation;
+import io.idempotent.internal.protocol.store.KeyHint;
+import io.idempotent.internal.protocol.store.StaleSnapshotException;
 import io.idempotent.internal.value.schedule.Schedule;
+import io.idempotent.spi.Acquisition;
 import io.idempotent.testing.LogBook;
-import java.time.InstantSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -85,7 +86,8 @@ class DriversTest {
     @Test
     void claimOfAJob_endsTheRecordOfALongerPeriod_butNotOneOfItsOwn() throws Exception {
         StagedApplication node = StagedApplication.withJobRecords();
-        Callable<Object> run = () -> node.inOwnTransaction(() -> node.plain(node.call(1), () -> "at " + node.ticker.getAsLong()));
+        Callable<Object> run =
+                () -> node.inOwnTransaction(() -> node.plain(node.call(1), () -> "at " + node.ticker.getAsLong()));
         node.declaring("period", "1d");
         Object first = run.call();
         node.ticker.advance(Duration.ofHours(2));

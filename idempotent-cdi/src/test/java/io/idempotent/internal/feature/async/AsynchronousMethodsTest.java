@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.async;
 
-import io.idempotent.internal.declaration.DeploymentContext;
-import io.idempotent.internal.check.BeanClassCheck;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +16,8 @@ import jakarta.transaction.Transactional;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.Recovery;
+import io.idempotent.internal.check.BeanClassCheck;
+import io.idempotent.internal.declaration.DeploymentContext;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.Settings;
 import io.idempotent.internal.support.settings.SettingsReader;

@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.http;
 
-import io.idempotent.internal.declaration.DeploymentContext;
-import io.idempotent.internal.check.BeanClassCheck;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +15,8 @@ import io.grpc.stub.StreamObserver;
 import io.idempotent.Idempotent;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.check.BeanClassCheck;
+import io.idempotent.internal.declaration.DeploymentContext;
 import io.idempotent.internal.support.settings.Settings;
 import io.idempotent.internal.support.settings.SettingsReader;
 import io.idempotent.internal.value.result.JsonbResultCodec;

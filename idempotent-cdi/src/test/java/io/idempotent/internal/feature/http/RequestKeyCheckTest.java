@@ -2,14 +2,14 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.http;
 
-import io.idempotent.internal.declaration.DeploymentContext;
-import io.idempotent.internal.check.BeanClassCheck;
 import java.util.List;
 import java.util.Optional;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.check.BeanClassCheck;
+import io.idempotent.internal.declaration.DeploymentContext;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.Settings;
 import io.idempotent.internal.support.settings.SettingsReader;

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.job;
 
-import io.idempotent.internal.operator.Metrics;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +14,7 @@ import io.idempotent.Durability;
 import io.idempotent.PeriodicJob;
 import io.idempotent.PeriodicJob.State;
 import io.idempotent.TransactionBoundary;
+import io.idempotent.internal.operator.Metrics;
 import io.idempotent.internal.protocol.ManualTicker;
 import io.idempotent.internal.protocol.TestOperations;
 import io.idempotent.internal.store.memory.MemoryStore;

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server.jpa;
 
-import io.idempotent.internal.server.Product;
 import java.lang.reflect.Constructor;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 import io.idempotent.internal.feature.jpa.ClosedJpaGuard;
+import io.idempotent.internal.server.Product;
 import io.idempotent.testing.ChangedProduct;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;

@@ -76,9 +76,7 @@ class SharedConnectionTest {
             throws Exception {
         try (RedisBackend client = Samples.backend(Samples.settings(wire.address(), PATIENCE));
                 RedisStore store = new RedisStore(
-                        new RedisSender(client::client, true, opening),
-                        Scripts.load("idempotent:"),
-                        PATIENCE)) {
+                        new RedisSender(client::client, true, opening), Scripts.load("idempotent:"), PATIENCE)) {
             long until = System.nanoTime() + BOUND.toNanos();
             ConcurrentCalls.once(CALLERS, BOUND, caller -> {
                 for (int call = 0; !isEnough.getAsBoolean(); call++) {

@@ -3,6 +3,7 @@
 package io.idempotent.jaxrs.internal.config;
 
 import java.util.Optional;
+
 /** Finds a class that may be missing, such as one of the core jar or of a particular runtime. */
 public final class OptionalClasses {
     private OptionalClasses() {}

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.platform;
 
-import io.idempotent.jaxrs.internal.config.OptionalClasses;
 import java.util.function.BooleanSupplier;
 
 import jakarta.annotation.Priority;
@@ -12,6 +11,8 @@ import jakarta.ws.rs.container.PreMatching;
 import jakarta.ws.rs.core.FeatureContext;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
+
+import io.idempotent.jaxrs.internal.config.OptionalClasses;
 
 /**
  * Responds with 503 to every new request while a shutdown waits for the running requests. Helidon cannot close its port

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.platform;
 
-import io.idempotent.jaxrs.internal.config.OptionalClasses;
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import io.idempotent.internal.server.Product;
+import io.idempotent.jaxrs.internal.config.OptionalClasses;
 
 /**
  * Saves and restores the view that an application sets for its thread with Jackson's {@code ObjectWriterInjector}.

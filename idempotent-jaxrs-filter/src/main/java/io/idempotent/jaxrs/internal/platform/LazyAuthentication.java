@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.platform;
 
-import io.idempotent.jaxrs.internal.config.OptionalClasses;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +12,7 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.SecurityContext;
 
 import io.idempotent.internal.server.Product;
+import io.idempotent.jaxrs.internal.config.OptionalClasses;
 
 /**
  * Makes Quarkus authenticate the current request. With {@code quarkus.http.auth.proactive=false}, the
@@ -30,7 +30,8 @@ public final class LazyAuthentication {
      */
     private static final String ASSOCIATION = "io.quarkus.security.identity.CurrentIdentityAssociation";
 
-    private static final Optional<Class<?>> ASSOCIATION_TYPE = OptionalClasses.find(ASSOCIATION, LazyAuthentication.class);
+    private static final Optional<Class<?>> ASSOCIATION_TYPE =
+            OptionalClasses.find(ASSOCIATION, LazyAuthentication.class);
 
     private LazyAuthentication() {}
 

@@ -2,9 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.platform;
 
-import org.jboss.resteasy.reactive.server.spi.AbstractCancellableServerRestHandler;
-import org.jboss.resteasy.reactive.server.handlers.CompletionStageResponseHandler;
-import org.jboss.resteasy.reactive.server.handlers.UniResponseHandler;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -13,6 +10,9 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 
 import io.vertx.core.http.HttpServerResponse;
 import org.jboss.resteasy.reactive.server.core.ResteasyReactiveRequestContext;
+import org.jboss.resteasy.reactive.server.handlers.CompletionStageResponseHandler;
+import org.jboss.resteasy.reactive.server.handlers.UniResponseHandler;
+import org.jboss.resteasy.reactive.server.spi.AbstractCancellableServerRestHandler;
 import org.jboss.resteasy.reactive.server.spi.ResteasyReactiveContainerRequestContext;
 import org.jboss.resteasy.reactive.server.spi.ServerRestHandler;
 

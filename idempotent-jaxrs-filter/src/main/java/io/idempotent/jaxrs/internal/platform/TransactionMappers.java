@@ -2,13 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.platform;
 
-import io.idempotent.jaxrs.internal.config.OptionalClasses;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.RuntimeType;
 import jakarta.ws.rs.core.Configuration;
 import jakarta.ws.rs.core.FeatureContext;
 
 import io.idempotent.internal.support.settings.Message;
+import io.idempotent.jaxrs.internal.config.OptionalClasses;
 import io.idempotent.jaxrs.internal.log.Warnings;
 
 /**

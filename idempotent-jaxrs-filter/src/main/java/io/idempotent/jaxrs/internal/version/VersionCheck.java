@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.version;
 
-import io.idempotent.jaxrs.internal.config.OptionalClasses;
 import java.util.Optional;
 
 import jakarta.enterprise.inject.build.compatible.spi.BuildCompatibleExtension;
@@ -10,6 +9,7 @@ import jakarta.enterprise.inject.build.compatible.spi.Discovery;
 import jakarta.enterprise.inject.spi.DeploymentException;
 
 import io.idempotent.internal.bridge.JarVersion;
+import io.idempotent.jaxrs.internal.config.OptionalClasses;
 
 /**
  * Fails the deployment if {@code idempotent-cdi} (the core jar) has another version than this jar, which uses its
@@ -30,6 +30,7 @@ public class VersionCheck implements BuildCompatibleExtension {
 
     /** Returns empty if there is no core jar, which a REST client does not need. */
     private static Optional<String> coreVersion() {
-        return OptionalClasses.find("io.idempotent.Idempotent", VersionCheck.class).map(_ -> JarVersion.ofCoreJar());
+        return OptionalClasses.find("io.idempotent.Idempotent", VersionCheck.class)
+                .map(_ -> JarVersion.ofCoreJar());
     }
 }

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.token;
 
-import io.idempotent.internal.support.settings.HttpSettings;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -13,6 +12,7 @@ import java.util.function.Supplier;
 import jakarta.enterprise.inject.Instance;
 
 import io.idempotent.internal.cdi.HttpBridge;
+import io.idempotent.internal.support.settings.HttpSettings;
 import io.idempotent.internal.support.settings.SettingsReader;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.TenantResolver;
@@ -40,7 +40,9 @@ class TenantSecretsTest {
         };
         return new Tokens(
                 bridge,
-                stub(Instance.class, Map.of("isUnsatisfied", () -> false, "isAmbiguous", () -> false, "get", () -> resolver)));
+                stub(
+                        Instance.class,
+                        Map.of("isUnsatisfied", () -> false, "isAmbiguous", () -> false, "get", () -> resolver)));
     }
 
     private static <T> T stub(Class<T> type, Map<String, Supplier<?>> results) {

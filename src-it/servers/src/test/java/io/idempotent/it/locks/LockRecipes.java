@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.locks;
 
-import io.idempotent.it.server.WildFlyServer;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import io.idempotent.InvalidOperationException;
 import io.idempotent.it.locks.app.Caller;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.ServerUnderTest;
+import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.Eventually;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.function.Executable;

@@ -6,8 +6,8 @@ import java.util.Optional;
 
 import io.idempotent.DocumentNumbers;
 import io.idempotent.internal.feature.reconcile.ReconciliationJob;
-import io.idempotent.internal.store.sql.SqlStore;
 import io.idempotent.internal.operator.OperatorRecords;
+import io.idempotent.internal.store.sql.SqlStore;
 import io.idempotent.internal.store.sql.admin.PacedPurge;
 import io.idempotent.internal.store.tiered.TieredStore;
 import io.idempotent.spi.Digest;

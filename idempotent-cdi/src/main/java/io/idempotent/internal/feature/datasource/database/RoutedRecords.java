@@ -18,9 +18,9 @@ import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.PeriodicJob;
 import io.idempotent.internal.operator.CurrentCall;
+import io.idempotent.internal.operator.OperatorRecords;
 import io.idempotent.internal.operator.RecordDetails;
 import io.idempotent.internal.operator.SearchResult;
-import io.idempotent.internal.operator.OperatorRecords;
 import org.jspecify.annotations.Nullable;
 
 /**

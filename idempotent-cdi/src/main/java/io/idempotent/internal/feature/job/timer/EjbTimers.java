@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.job.timer;
 
-import io.idempotent.internal.value.schedule.Schedule;
 import java.lang.reflect.Field;
 import java.time.Clock;
 import java.time.Duration;
@@ -16,6 +15,7 @@ import jakarta.ejb.ScheduleExpression;
 import jakarta.ejb.Timer;
 
 import io.idempotent.internal.server.Product;
+import io.idempotent.internal.value.schedule.Schedule;
 import io.idempotent.internal.value.schedule.Schedule.Source;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.job.timer;
 
-import io.idempotent.internal.value.schedule.Schedule;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -20,6 +19,7 @@ import java.util.regex.Pattern;
 
 import io.idempotent.internal.server.Product;
 import io.idempotent.internal.support.settings.ServerLookup;
+import io.idempotent.internal.value.schedule.Schedule;
 import io.idempotent.internal.value.schedule.Schedule.Source;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;

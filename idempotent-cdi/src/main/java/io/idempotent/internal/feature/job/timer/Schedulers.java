@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.job.timer;
 
-import io.idempotent.internal.value.schedule.Schedule;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -12,7 +11,7 @@ import java.util.stream.Stream;
 import jakarta.interceptor.InvocationContext;
 
 import io.idempotent.internal.support.settings.ServerLookup;
-
+import io.idempotent.internal.value.schedule.Schedule;
 
 /**
  * Gets the {@link Schedule} of a job from its EJB timer or from the Quarkus scheduler.

@@ -2,10 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.admin;
 
-import io.idempotent.internal.protocol.operation.Operation;
-import java.util.function.Function;
-import io.idempotent.internal.value.key.KeyLayout;
 import java.util.Map;
+import java.util.function.Function;
+
+import io.idempotent.internal.protocol.operation.Operation;
+import io.idempotent.internal.value.key.KeyLayout;
+
 /**
  * The operations that this node knows. More may be added later.
  *

@@ -2,19 +2,19 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.dialect;
 
-import io.idempotent.internal.store.sql.h2.H2Dialect;
-import io.idempotent.internal.store.sql.portable.Vendor;
-import io.idempotent.internal.store.sql.portable.Vendors;
-import io.idempotent.internal.store.sql.postgresql.PostgresDialect;
-import io.idempotent.internal.store.sql.portable.PortableDialect;
-import io.idempotent.internal.store.sql.innodb.MariaDbDialect;
-import io.idempotent.internal.store.sql.innodb.MySqlDialect;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 import io.idempotent.internal.store.sql.Dialect;
+import io.idempotent.internal.store.sql.h2.H2Dialect;
+import io.idempotent.internal.store.sql.innodb.MariaDbDialect;
+import io.idempotent.internal.store.sql.innodb.MySqlDialect;
+import io.idempotent.internal.store.sql.portable.PortableDialect;
+import io.idempotent.internal.store.sql.portable.Vendor;
+import io.idempotent.internal.store.sql.portable.Vendors;
+import io.idempotent.internal.store.sql.postgresql.PostgresDialect;
 
 /** Lists the supported databases, and selects the dialect for a JDBC product name. */
 public final class Dialects {

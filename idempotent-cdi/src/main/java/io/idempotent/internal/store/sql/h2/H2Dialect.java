@@ -2,9 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.h2;
 
-import io.idempotent.internal.store.sql.standard.StandardDialect;
-import io.idempotent.internal.store.sql.standard.StandardRenewal;
-import io.idempotent.internal.store.sql.standard.OldestVersion;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -17,6 +14,9 @@ import java.util.stream.Stream;
 import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.SqlOptions;
 import io.idempotent.internal.store.sql.Undo;
+import io.idempotent.internal.store.sql.standard.OldestVersion;
+import io.idempotent.internal.store.sql.standard.StandardDialect;
+import io.idempotent.internal.store.sql.standard.StandardRenewal;
 import io.idempotent.internal.store.sql.statement.NamedSql;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.TextEncoding;

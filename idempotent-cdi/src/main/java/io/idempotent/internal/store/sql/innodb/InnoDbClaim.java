@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.innodb;
 
-import io.idempotent.internal.store.sql.standard.StandardClaim;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -13,6 +12,7 @@ import io.idempotent.internal.store.sql.Dialect;
 import io.idempotent.internal.store.sql.Row;
 import io.idempotent.internal.store.sql.Row.State;
 import io.idempotent.internal.store.sql.Session;
+import io.idempotent.internal.store.sql.standard.StandardClaim;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
 import io.idempotent.spi.Acquisition;

@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.innodb;
 
-import io.idempotent.internal.store.sql.standard.StandardDialect;
-import io.idempotent.internal.store.sql.ClaimDialect;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -13,7 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
+import io.idempotent.internal.store.sql.ClaimDialect;
 import io.idempotent.internal.store.sql.Session;
+import io.idempotent.internal.store.sql.standard.StandardDialect;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.Sql.Locks;

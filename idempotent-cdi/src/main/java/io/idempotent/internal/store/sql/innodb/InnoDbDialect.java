@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.innodb;
 
-import io.idempotent.internal.store.sql.standard.StandardDialect;
-import io.idempotent.internal.store.sql.standard.StandardRenewal;
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -25,13 +23,15 @@ import io.idempotent.internal.protocol.store.KeyHint;
 import io.idempotent.internal.protocol.store.TransactionGuard.Written;
 import io.idempotent.internal.store.sql.Claim;
 import io.idempotent.internal.store.sql.ClaimedRow;
-import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.Insertion;
 import io.idempotent.internal.store.sql.RowClaims;
 import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.SqlOptions;
+import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.Undo;
 import io.idempotent.internal.store.sql.admin.AdminStatement;
+import io.idempotent.internal.store.sql.standard.StandardDialect;
+import io.idempotent.internal.store.sql.standard.StandardRenewal;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.Sql.Locks;

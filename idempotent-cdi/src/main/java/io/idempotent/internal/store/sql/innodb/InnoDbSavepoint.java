@@ -2,10 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.innodb;
 
-import io.idempotent.internal.store.sql.standard.StandardDialect;
 import java.sql.SQLException;
 
 import io.idempotent.internal.store.sql.Session;
+import io.idempotent.internal.store.sql.standard.StandardDialect;
 
 /**
  * A savepoint in the caller's transaction. It shows whether a batch has stayed in one database transaction, because it

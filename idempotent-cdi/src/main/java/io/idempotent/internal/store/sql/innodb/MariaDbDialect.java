@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.innodb;
 
-import io.idempotent.internal.store.sql.standard.StandardDialect;
-import io.idempotent.internal.store.sql.standard.OldestVersion;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
@@ -17,6 +15,8 @@ import io.idempotent.internal.store.sql.Insertion;
 import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.SqlOptions;
 import io.idempotent.internal.store.sql.Undo;
+import io.idempotent.internal.store.sql.standard.OldestVersion;
+import io.idempotent.internal.store.sql.standard.StandardDialect;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.Sql.Locks;

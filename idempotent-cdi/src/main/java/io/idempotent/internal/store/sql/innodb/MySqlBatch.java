@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.idempotent.internal.store.sql.Claim;
-import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.Session;
+import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.Sql.Locks;

@@ -9,8 +9,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import io.idempotent.internal.store.sql.Claim;
 import io.idempotent.internal.store.sql.ClaimedRow;
 import io.idempotent.internal.store.sql.Dialect;
-import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.Session;
+import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.Sql.Locks;
@@ -39,7 +39,8 @@ public final class MySqlClaim extends InnoDbClaim {
                     :tenant, :operation, :key, :new_owner, :fingerprint, :recovery, <<2::second_fingerprint, :of_method,>>
                     :state, :result, 1, {claim_times})""");
 
-    public static final Sql SET_DIGEST = Sql.of(Locks.SEVERAL, "UPDATE {reservation} SET digest = :digest WHERE id = :id");
+    public static final Sql SET_DIGEST =
+            Sql.of(Locks.SEVERAL, "UPDATE {reservation} SET digest = :digest WHERE id = :id");
 
     public static final Sql DELETE = Sql.of(Locks.SEVERAL, "DELETE FROM {reservation} WHERE id = :id");
 

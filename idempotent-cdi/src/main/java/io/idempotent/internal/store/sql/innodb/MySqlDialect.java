@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.innodb;
 
-import io.idempotent.internal.store.sql.standard.StandardDialect;
-import io.idempotent.internal.store.sql.standard.OldestVersion;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -15,6 +13,8 @@ import io.idempotent.internal.store.sql.Claim;
 import io.idempotent.internal.store.sql.Insertion;
 import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.Undo;
+import io.idempotent.internal.store.sql.standard.OldestVersion;
+import io.idempotent.internal.store.sql.standard.StandardDialect;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.Sql.Locks;

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 import io.idempotent.internal.store.sql.Dialect;
-import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.Session;
+import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.Sql.Locks;

@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.portable;
 
-import io.idempotent.internal.store.sql.standard.StatementTimer;
-import io.idempotent.internal.store.sql.standard.StandardDialect;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -13,6 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.idempotent.internal.store.sql.Undo;
+import io.idempotent.internal.store.sql.standard.StandardDialect;
+import io.idempotent.internal.store.sql.standard.StatementTimer;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 

@@ -8,10 +8,10 @@ import java.util.Optional;
 
 import io.idempotent.internal.store.sql.Claim;
 import io.idempotent.internal.store.sql.Dialect;
-import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.Row;
 import io.idempotent.internal.store.sql.Row.State;
 import io.idempotent.internal.store.sql.Session;
+import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
 import io.idempotent.spi.Acquisition;

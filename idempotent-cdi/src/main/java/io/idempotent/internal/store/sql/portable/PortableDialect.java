@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.portable;
 
-import io.idempotent.internal.store.sql.standard.StandardDialect;
-import io.idempotent.internal.store.sql.standard.OldestVersion;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
@@ -32,6 +30,8 @@ import io.idempotent.internal.store.sql.Row.State;
 import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.SqlOptions;
 import io.idempotent.internal.store.sql.Undo;
+import io.idempotent.internal.store.sql.standard.OldestVersion;
+import io.idempotent.internal.store.sql.standard.StandardDialect;
 import io.idempotent.internal.store.sql.statement.NamedSql;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;

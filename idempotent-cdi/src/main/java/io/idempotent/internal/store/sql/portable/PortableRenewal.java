@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.portable;
 
-import io.idempotent.internal.store.sql.standard.StandardRenewal;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import io.idempotent.internal.store.sql.Session;
+import io.idempotent.internal.store.sql.standard.StandardRenewal;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.Sql.Locks;

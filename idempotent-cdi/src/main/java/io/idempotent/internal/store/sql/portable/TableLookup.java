@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.portable;
 
-import io.idempotent.internal.store.sql.StartupDialect;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -13,6 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 import io.idempotent.internal.store.sql.CurrentSchema;
+import io.idempotent.internal.store.sql.StartupDialect;
 import io.idempotent.internal.store.sql.StartupDialect.IndexColumn;
 
 /** How startup finds the schema and the indexes of a table on the database of a {@link Vendor}. */

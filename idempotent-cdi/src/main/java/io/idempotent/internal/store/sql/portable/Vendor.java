@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.portable;
 
-import io.idempotent.internal.store.sql.standard.OldestVersion;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 import io.idempotent.internal.store.sql.StatementDialect.Fault;
+import io.idempotent.internal.store.sql.standard.OldestVersion;
 import io.idempotent.internal.store.sql.statement.TextEncoding;
 
 /**

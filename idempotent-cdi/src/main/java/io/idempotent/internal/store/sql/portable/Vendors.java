@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.portable;
 
-import io.idempotent.internal.store.sql.standard.OldestVersion;
 import java.sql.Types;
 import java.time.Duration;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.regex.Pattern;
 import io.idempotent.internal.store.sql.portable.Vendor.Code;
 import io.idempotent.internal.store.sql.portable.Vendor.Setting;
 import io.idempotent.internal.store.sql.portable.Vendor.Syntax;
+import io.idempotent.internal.store.sql.standard.OldestVersion;
 import io.idempotent.internal.store.sql.statement.TextEncoding;
 
 import static io.idempotent.internal.store.sql.StatementDialect.Fault.DUPLICATE;

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.postgresql;
 
-import io.idempotent.internal.store.sql.standard.StandardDialect;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -16,6 +15,7 @@ import io.idempotent.internal.store.sql.FreshClaim;
 import io.idempotent.internal.store.sql.Row;
 import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.Session.SqlFunction;
+import io.idempotent.internal.store.sql.standard.StandardDialect;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.Sql.Locks;

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.postgresql;
 
-import io.idempotent.internal.store.sql.standard.StandardClaim;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.util.List;
@@ -13,6 +12,7 @@ import io.idempotent.internal.store.sql.Dialect;
 import io.idempotent.internal.store.sql.FreshClaim;
 import io.idempotent.internal.store.sql.Row;
 import io.idempotent.internal.store.sql.Session;
+import io.idempotent.internal.store.sql.standard.StandardClaim;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.Sql.Locks;

@@ -2,10 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.postgresql;
 
-import io.idempotent.internal.store.sql.standard.StatementTimer;
-import io.idempotent.internal.store.sql.standard.StandardDialect;
-import io.idempotent.internal.store.sql.standard.StandardRenewal;
-import io.idempotent.internal.store.sql.standard.OldestVersion;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -29,6 +25,10 @@ import io.idempotent.internal.store.sql.Row;
 import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.SqlOptions;
 import io.idempotent.internal.store.sql.Undo;
+import io.idempotent.internal.store.sql.standard.OldestVersion;
+import io.idempotent.internal.store.sql.standard.StandardDialect;
+import io.idempotent.internal.store.sql.standard.StandardRenewal;
+import io.idempotent.internal.store.sql.standard.StatementTimer;
 import io.idempotent.internal.store.sql.statement.NamedSql;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.schema;
 
-import io.idempotent.internal.store.sql.StartupDialect;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -13,10 +12,11 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 import io.idempotent.internal.store.sql.DatabaseFeatures;
-import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.RedactedSqlError;
 import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.SqlDatabase;
+import io.idempotent.internal.store.sql.StartupDialect;
+import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.Statements;
 import io.idempotent.internal.store.sql.statement.NamedSql;
 import io.idempotent.internal.store.sql.statement.Sql;

@@ -14,9 +14,9 @@ import javax.sql.DataSource;
 import jakarta.enterprise.inject.spi.BeanContainer;
 
 import io.idempotent.internal.protocol.store.Isolation;
+import io.idempotent.internal.server.DeclaredDatasources.Declaration;
 import io.idempotent.internal.store.sql.IsolationLevels;
 import io.idempotent.internal.store.sql.RedactedSqlError;
-import io.idempotent.internal.server.DeclaredDatasources.Declaration;
 import io.idempotent.internal.support.settings.ServerLookup;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.internal.tx.OwnTransactions;

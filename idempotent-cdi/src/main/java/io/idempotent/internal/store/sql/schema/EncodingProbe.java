@@ -5,10 +5,10 @@ package io.idempotent.internal.store.sql.schema;
 import java.sql.SQLException;
 import java.util.Optional;
 
-import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.DryRun;
 import io.idempotent.internal.store.sql.Row;
 import io.idempotent.internal.store.sql.SqlDatabase;
+import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.Sql.Locks;

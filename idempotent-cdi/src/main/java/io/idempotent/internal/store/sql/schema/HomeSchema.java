@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.schema;
 
-import io.idempotent.internal.store.sql.StartupDialect;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
@@ -13,6 +12,7 @@ import java.util.regex.Pattern;
 
 import io.idempotent.internal.store.sql.DatabaseFeatures.Feature;
 import io.idempotent.internal.store.sql.SqlDatabase;
+import io.idempotent.internal.store.sql.StartupDialect;
 import io.idempotent.internal.store.sql.statement.TableNames;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
@@ -55,7 +55,8 @@ public final class HomeSchema {
      * @param hasTenants whether the application has a TenantResolver. Without one, tables outside the connection's
      *     default schema are taken to belong to another application
      */
-    public HomeSchema(StartupDialect dialect, Optional<String> configured, boolean hasTenants, Consumer<Problem> warnings) {
+    public HomeSchema(
+            StartupDialect dialect, Optional<String> configured, boolean hasTenants, Consumer<Problem> warnings) {
         this.dialect = dialect;
         this.configured = configured;
         this.hasTenants = hasTenants;

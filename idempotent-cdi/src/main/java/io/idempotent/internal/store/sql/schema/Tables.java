@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.schema;
 
-import io.idempotent.internal.store.sql.StartupDialect;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -15,9 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 
 import io.idempotent.internal.store.sql.CurrentSchema;
-import io.idempotent.internal.store.sql.StartupDialect.IndexColumn;
 import io.idempotent.internal.store.sql.Migration;
 import io.idempotent.internal.store.sql.Row;
+import io.idempotent.internal.store.sql.StartupDialect;
+import io.idempotent.internal.store.sql.StartupDialect.IndexColumn;
 import io.idempotent.internal.store.sql.statement.TableNames;
 import io.idempotent.internal.value.outcome.CallerTag;
 import io.idempotent.spi.Digest;

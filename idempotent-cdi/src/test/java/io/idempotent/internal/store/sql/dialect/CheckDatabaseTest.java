@@ -2,12 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.dialect;
 
-import io.idempotent.internal.store.sql.portable.Vendor;
-import io.idempotent.internal.store.sql.portable.Vendors;
-import io.idempotent.internal.store.sql.portable.LockWait;
-import io.idempotent.internal.store.sql.portable.PortableDialect;
-import io.idempotent.internal.store.sql.portable.TableLookup;
-import io.idempotent.internal.store.sql.standard.OldestVersion;
 import java.io.File;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -33,10 +27,16 @@ import jakarta.transaction.Status;
 
 import io.idempotent.Idempotent;
 import io.idempotent.internal.store.sql.Dialect;
-import io.idempotent.internal.store.sql.StatementDialect.Fault;
 import io.idempotent.internal.store.sql.Session;
+import io.idempotent.internal.store.sql.StatementDialect.Fault;
+import io.idempotent.internal.store.sql.portable.LockWait;
+import io.idempotent.internal.store.sql.portable.PortableDialect;
+import io.idempotent.internal.store.sql.portable.TableLookup;
+import io.idempotent.internal.store.sql.portable.Vendor;
 import io.idempotent.internal.store.sql.portable.Vendor.Code;
 import io.idempotent.internal.store.sql.portable.Vendor.Syntax;
+import io.idempotent.internal.store.sql.portable.Vendors;
+import io.idempotent.internal.store.sql.standard.OldestVersion;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.SqlStatement;

@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.dialect;
 
-import io.idempotent.internal.store.sql.innodb.MySqlClaim;
-import io.idempotent.internal.store.sql.standard.StandardDialect;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -11,6 +9,8 @@ import java.util.stream.Stream;
 import io.idempotent.internal.store.sql.Dialect;
 import io.idempotent.internal.store.sql.SqlFixture;
 import io.idempotent.internal.store.sql.admin.AdminStatement;
+import io.idempotent.internal.store.sql.innodb.MySqlClaim;
+import io.idempotent.internal.store.sql.standard.StandardDialect;
 import io.idempotent.internal.store.sql.statement.Sql;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;

@@ -2,9 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.innodb;
 
-import io.idempotent.internal.store.sql.SqlFixture;
-import io.idempotent.internal.store.sql.AbstractSqlTest;
-import io.idempotent.internal.store.sql.SqlStore;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -13,6 +10,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 
+import io.idempotent.internal.store.sql.AbstractSqlTest;
+import io.idempotent.internal.store.sql.SqlFixture;
+import io.idempotent.internal.store.sql.SqlStore;
 import io.idempotent.internal.store.sql.admin.SqlAdmin;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Digest;

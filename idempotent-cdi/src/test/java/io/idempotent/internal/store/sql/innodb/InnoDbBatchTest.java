@@ -2,12 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.innodb;
 
-import io.idempotent.internal.store.sql.Row;
-import io.idempotent.internal.store.sql.SqlDatabase;
-import io.idempotent.internal.store.sql.SqlFixture;
-import io.idempotent.internal.store.sql.AbstractSqlTest;
-import io.idempotent.internal.store.sql.SqlStore;
-import io.idempotent.internal.store.sql.SqlOptions;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +13,12 @@ import java.util.stream.Stream;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
 import io.idempotent.internal.protocol.store.KeyHint;
+import io.idempotent.internal.store.sql.AbstractSqlTest;
+import io.idempotent.internal.store.sql.Row;
+import io.idempotent.internal.store.sql.SqlDatabase;
+import io.idempotent.internal.store.sql.SqlFixture;
+import io.idempotent.internal.store.sql.SqlOptions;
+import io.idempotent.internal.store.sql.SqlStore;
 import io.idempotent.internal.store.sql.dialect.Dialects;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;

@@ -2,11 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.portable;
 
-import io.idempotent.internal.store.sql.StatementDialect;
-import io.idempotent.internal.store.sql.SqlDatabase;
-import io.idempotent.internal.store.sql.SqlFixture;
-import io.idempotent.internal.store.sql.AbstractSqlTest;
-import io.idempotent.internal.store.sql.SqlStore;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -16,6 +11,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 
 import io.idempotent.internal.protocol.store.KeyHint;
+import io.idempotent.internal.store.sql.AbstractSqlTest;
+import io.idempotent.internal.store.sql.SqlDatabase;
+import io.idempotent.internal.store.sql.SqlFixture;
+import io.idempotent.internal.store.sql.SqlStore;
+import io.idempotent.internal.store.sql.StatementDialect;
 import io.idempotent.internal.store.sql.schema.StatementCheck;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.testing.OnDatabases;

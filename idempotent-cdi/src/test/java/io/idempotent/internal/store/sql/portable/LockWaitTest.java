@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.portable;
 
-import io.idempotent.internal.store.sql.dialect.Dialects;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -18,6 +17,7 @@ import io.idempotent.internal.store.sql.SqlDatabase;
 import io.idempotent.internal.store.sql.SqlFixture;
 import io.idempotent.internal.store.sql.SqlOptions;
 import io.idempotent.internal.store.sql.Undo;
+import io.idempotent.internal.store.sql.dialect.Dialects;
 import io.idempotent.internal.support.settings.DatasourceName;
 import io.idempotent.testing.Eventually;
 import io.idempotent.testing.LogBook;

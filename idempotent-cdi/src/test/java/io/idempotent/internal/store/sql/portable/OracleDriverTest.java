@@ -2,20 +2,20 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.portable;
 
-import io.idempotent.internal.store.sql.Dialect;
-import io.idempotent.internal.store.sql.Migration;
-import io.idempotent.internal.store.sql.SqlDatabase;
-import io.idempotent.internal.store.sql.SqlFixture;
-import io.idempotent.internal.store.sql.Statements;
-import io.idempotent.internal.store.sql.AbstractSqlTest;
-import io.idempotent.internal.store.sql.Samples;
-import io.idempotent.internal.store.sql.SqlStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.store.sql.AbstractSqlTest;
+import io.idempotent.internal.store.sql.Dialect;
+import io.idempotent.internal.store.sql.Migration;
+import io.idempotent.internal.store.sql.Samples;
+import io.idempotent.internal.store.sql.SqlDatabase;
+import io.idempotent.internal.store.sql.SqlFixture;
+import io.idempotent.internal.store.sql.SqlStore;
+import io.idempotent.internal.store.sql.Statements;
 import io.idempotent.internal.store.sql.dialect.Dialects;
 import io.idempotent.internal.store.sql.schema.HomeSchema;
 import io.idempotent.internal.store.sql.schema.SqlBackend;

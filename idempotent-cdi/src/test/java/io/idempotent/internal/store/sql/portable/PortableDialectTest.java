@@ -2,10 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.portable;
 
-import io.idempotent.internal.store.sql.SqlDatabase;
-import io.idempotent.internal.store.sql.SqlFixture;
-import io.idempotent.internal.store.sql.AbstractSqlTest;
-import io.idempotent.internal.store.sql.SqlStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -18,6 +14,10 @@ import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.Transact
 import io.idempotent.DocumentNumbers;
 import io.idempotent.Recovery;
 import io.idempotent.internal.protocol.store.KeyHint;
+import io.idempotent.internal.store.sql.AbstractSqlTest;
+import io.idempotent.internal.store.sql.SqlDatabase;
+import io.idempotent.internal.store.sql.SqlFixture;
+import io.idempotent.internal.store.sql.SqlStore;
 import io.idempotent.internal.store.sql.admin.SqlAdmin;
 import io.idempotent.internal.store.sql.schema.FeatureProbes;
 import io.idempotent.internal.store.sql.schema.HomeSchema;

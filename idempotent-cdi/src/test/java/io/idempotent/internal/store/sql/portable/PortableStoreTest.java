@@ -2,16 +2,16 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.portable;
 
-import io.idempotent.internal.store.sql.CommitPointTest;
-import io.idempotent.internal.store.sql.RevocationTest;
-import io.idempotent.internal.store.sql.HammerTest;
-import io.idempotent.internal.store.sql.RenewalTest;
-import io.idempotent.internal.store.sql.StatementConditionsTest;
-import io.idempotent.internal.store.sql.SqlStoreTest;
 import java.time.Duration;
 import java.util.List;
 
 import io.idempotent.internal.protocol.store.KeyHint;
+import io.idempotent.internal.store.sql.CommitPointTest;
+import io.idempotent.internal.store.sql.HammerTest;
+import io.idempotent.internal.store.sql.RenewalTest;
+import io.idempotent.internal.store.sql.RevocationTest;
+import io.idempotent.internal.store.sql.SqlStoreTest;
+import io.idempotent.internal.store.sql.StatementConditionsTest;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.IdempotencyStore;

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.portable;
 
-import io.idempotent.internal.store.sql.dialect.Dialects;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -18,6 +17,7 @@ import io.agroal.api.AgroalDataSource;
 import io.idempotent.internal.store.sql.Dialect;
 import io.idempotent.internal.store.sql.SqlDatabase;
 import io.idempotent.internal.store.sql.SqlFixture;
+import io.idempotent.internal.store.sql.dialect.Dialects;
 import io.idempotent.internal.store.sql.schema.HomeSchema;
 import io.idempotent.internal.store.sql.schema.SqlBackend;
 import io.idempotent.internal.store.sql.statement.TableNames;

@@ -2,13 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.postgresql;
 
-import io.idempotent.internal.store.sql.Row;
-import io.idempotent.internal.store.sql.SqlFixture;
-import io.idempotent.internal.store.sql.AbstractSqlTest;
 import java.time.Duration;
 import java.util.Optional;
 
 import io.idempotent.Recovery;
+import io.idempotent.internal.store.sql.AbstractSqlTest;
+import io.idempotent.internal.store.sql.Row;
+import io.idempotent.internal.store.sql.SqlFixture;
 import io.idempotent.internal.store.sql.schema.Schema;
 import io.idempotent.internal.support.settings.SchemaMode;
 import io.idempotent.spi.Completion;

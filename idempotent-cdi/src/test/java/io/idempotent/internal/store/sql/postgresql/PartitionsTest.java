@@ -2,9 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.postgresql;
 
-import io.idempotent.internal.store.sql.SqlFixture;
-import io.idempotent.internal.store.sql.Samples;
-import io.idempotent.internal.store.sql.SqlStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.Connection;
@@ -18,6 +15,9 @@ import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
 import io.idempotent.Recovery;
 import io.idempotent.internal.protocol.store.KeyHint;
+import io.idempotent.internal.store.sql.Samples;
+import io.idempotent.internal.store.sql.SqlFixture;
+import io.idempotent.internal.store.sql.SqlStore;
 import io.idempotent.internal.store.sql.admin.SqlAdmin;
 import io.idempotent.internal.store.sql.schema.SqlBackend;
 import io.idempotent.internal.support.settings.Problem;

@@ -2,16 +2,16 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.postgresql;
 
-import io.idempotent.internal.store.sql.Row;
-import io.idempotent.internal.store.sql.SqlFixture;
-import io.idempotent.internal.store.sql.AbstractSqlTest;
-import io.idempotent.internal.store.sql.SqlStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.store.sql.AbstractSqlTest;
+import io.idempotent.internal.store.sql.Row;
+import io.idempotent.internal.store.sql.SqlFixture;
+import io.idempotent.internal.store.sql.SqlStore;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Reservation;
