@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.datasource;
 
+import io.idempotent.internal.feature.datasource.database.QueriedDatabases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,9 +14,7 @@ import io.idempotent.internal.feature.tenant.FanOut;
 import io.idempotent.internal.feature.tenant.TenantContext;
 import io.idempotent.internal.feature.tenant.TenantMaintenance;
 import io.idempotent.internal.feature.tenant.TenantOverview;
-import io.idempotent.internal.feature.tenant.TenantRecords;
 import io.idempotent.internal.feature.tenant.Tenants;
-import io.idempotent.internal.operator.OperatorRecords;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.store.sql.Route;
 import io.idempotent.internal.store.sql.SqlStore;
@@ -151,8 +150,8 @@ public final class DatabasePerTenant implements Databases {
     }
 
     @Override
-    public OperatorRecords records() {
-        return new TenantRecords(overview);
+    public QueriedDatabases queried() {
+        return overview;
     }
 
     @Override

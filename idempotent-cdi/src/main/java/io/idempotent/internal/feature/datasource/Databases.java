@@ -2,12 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.datasource;
 
+import io.idempotent.internal.feature.datasource.database.QueriedDatabases;
 import java.time.Duration;
 import java.util.List;
 
 import io.idempotent.internal.feature.datasource.database.LazyDatabase;
 import io.idempotent.internal.feature.datasource.database.OpenDatabase;
-import io.idempotent.internal.operator.OperatorRecords;
 import io.idempotent.internal.operator.StoreStatus;
 import io.idempotent.internal.support.background.Background;
 import io.idempotent.internal.support.settings.Problem;
@@ -50,7 +50,7 @@ public sealed interface Databases extends AutoCloseable permits OneDatabase, Dat
     /** Returns the store for operations whose records are stored in the database. */
     IdempotencyStore store();
 
-    OperatorRecords records();
+    QueriedDatabases queried();
 
     StoreStatus status();
 

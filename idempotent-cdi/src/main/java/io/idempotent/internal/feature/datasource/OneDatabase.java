@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.datasource;
 
+import io.idempotent.internal.feature.datasource.database.QueriedDatabases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,6 @@ import java.util.function.Supplier;
 
 import io.idempotent.internal.feature.datasource.database.LazyDatabase;
 import io.idempotent.internal.feature.datasource.database.OpenDatabase;
-import io.idempotent.internal.operator.OperatorRecords;
 import io.idempotent.internal.operator.StoreStatus;
 import io.idempotent.internal.store.sql.SqlStore;
 import io.idempotent.internal.store.sql.admin.PacedPurge;
@@ -217,8 +217,8 @@ public final class OneDatabase extends LazyDatabase implements Databases {
     }
 
     @Override
-    public OperatorRecords records() {
-        return current().records();
+    public QueriedDatabases queried() {
+        return QueriedDatabases.of(() -> current().records());
     }
 
     /**

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.tenant;
 
+import io.idempotent.internal.feature.datasource.database.QueriedDatabases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,7 +30,7 @@ import io.idempotent.spi.Monitoring.State;
  * Queries the databases of all tenants on behalf of operators. A database that is down is left out of the results, and
  * is reflected in {@link #state}. Thread-safe.
  */
-public final class TenantOverview implements StoreStatus {
+public final class TenantOverview implements StoreStatus, QueriedDatabases {
     /**
      * The timeout for an operator's action in one database. It is long because the action may wait for a connection,
      * and then for several statements.
@@ -56,9 +57,9 @@ public final class TenantOverview implements StoreStatus {
         this.ticker = ticker;
     }
 
-    /** A query or a change that runs in one tenant's database. */
+    /** A query that runs in one tenant's database. */
     @FunctionalInterface
-    interface Query<T> {
+    private interface Query<T> {
         T in(Optional<String> tenant, OpenDatabase database) throws Exception;
     }
 
@@ -70,7 +71,7 @@ public final class TenantOverview implements StoreStatus {
     public State state() {
         if (!isAny(Health.UP) && !isAny(Health.DOWN)) {
             try {
-                fromAll((tenant, database) -> List.of());
+                queryAll((tenant, database) -> List.of());
             } catch (IdempotencyException none) {
                 return State.DOWN;
             }
@@ -92,6 +93,16 @@ public final class TenantOverview implements StoreStatus {
                         .anyMatch(open -> open.sql().database().hasRespondedWithin(time));
     }
 
+    @Override
+    public boolean areAllUp() {
+        return state() == State.UP;
+    }
+
+    @Override
+    public <T> List<T> fromAll(Step<List<T>> query) {
+        return queryAll((tenant, database) -> query.apply(tenant, database.records()));
+    }
+
     private boolean areAllDown() {
         return !isAny(Health.UP) && (isAny(Health.DOWN) || tenants.isListMissing());
     }
@@ -103,7 +114,7 @@ public final class TenantOverview implements StoreStatus {
     @Override
     public List<InDoubt> inDoubt() {
         return StoreStatus.sum(
-                fromAll((tenant, database) ->
+                queryAll((tenant, database) ->
                                 SqlAdmin.of(database.sql()).doubts().operations())
                         .stream());
     }
@@ -128,7 +139,7 @@ public final class TenantOverview implements StoreStatus {
      *
      * @throws IdempotencyException if there are tenants, and no database responds
      */
-    <T> List<T> fromAll(Query<List<T>> query) {
+    private <T> List<T> queryAll(Query<List<T>> query) {
         List<TenantDatabase> databases = listDatabases().stream()
                 .filter(database -> database.health() != Health.DOWN)
                 .sorted(TENANTS_FIRST)
@@ -176,11 +187,8 @@ public final class TenantOverview implements StoreStatus {
         }
     }
 
-    /**
-     * Runs a query or a change in one tenant's database, and returns its result. Returns empty if there is no such
-     * tenant.
-     */
-    <T> Optional<T> inOne(Optional<String> tenant, Query<Optional<T>> step) {
+    @Override
+    public <T> Optional<T> inOne(Optional<String> tenant, Step<Optional<T>> step) {
         Optional<TenantDatabase> found = tenants.known(tenant)
                 .or(() -> listDatabases().stream()
                         .filter(database -> database.tenant().equals(tenant))
@@ -193,7 +201,7 @@ public final class TenantOverview implements StoreStatus {
         }
         try {
             OpenDatabase database = openDatabase(found.get());
-            return fanOut.call(() -> step.in(tenant, database), STEP_TIMEOUT);
+            return fanOut.call(() -> step.apply(tenant, database.records()), STEP_TIMEOUT);
         } catch (RuntimeException ofTheStep) {
             throw ofTheStep;
         } catch (Exception failure) {

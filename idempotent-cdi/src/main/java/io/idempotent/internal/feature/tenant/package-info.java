@@ -5,8 +5,8 @@
  * operators as one.
  *
  * <p>{@code Tenants} holds a {@code TenantDatabase} for each tenant, and {@code TenantContext} switches a thread to a
- * tenant. {@code TenantMaintenance} runs reconciliation and the purge. {@code TenantRecords} serves operators through
- * {@code TenantOverview}, which queries all databases. Maintenance and queries both use {@code FanOut}, so that a
+ * tenant. {@code TenantMaintenance} runs reconciliation and the purge. {@code TenantOverview} queries all
+ * databases for operators. Maintenance and queries both use {@code FanOut}, so that a
  * database that hangs does not block the others.
  *
  * <p>{@code TenantCheck} also serves tenants that share a database. It checks that a call runs under its key's tenant.
