@@ -2,9 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.operator;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import io.idempotent.internal.support.settings.LibraryVersion;
 import java.util.List;
 
 import io.idempotent.IdempotencyEvent;
@@ -14,7 +12,6 @@ import io.idempotent.spi.Monitoring;
 /** Logs the library's startup and the outcome of each call. No message contains the value of a key or a payload. */
 public final class ActivityLog {
     private static final System.Logger LOG = System.getLogger("io.idempotent.activity");
-    private static final String UNKNOWN_VERSION = "(unknown version)";
 
     private ActivityLog() {}
 
@@ -22,7 +19,7 @@ public final class ActivityLog {
     public static void started(List<String> stores, List<Monitoring.Deployed> operations) {
         LOG.log(
                 System.Logger.Level.INFO,
-                "Idempotent " + readVersion() + " started with " + operations.size()
+                "Idempotent " + LibraryVersion.COMPILED + " started with " + operations.size()
                         + (operations.size() == 1 ? " operation" : " operations") + ". Stores: "
                         + String.join("; ", stores));
         for (Monitoring.Deployed each : operations) {
@@ -36,18 +33,6 @@ public final class ActivityLog {
     /** Logs a database that was opened after the summary had been logged. */
     public static void opened(String store) {
         LOG.log(System.Logger.Level.INFO, "Idempotent now also uses " + store);
-    }
-
-    /**
-     * Reads the library's version from a resource. The manifest cannot be used, because an uber-jar has the
-     * application's manifest.
-     */
-    private static String readVersion() {
-        try (InputStream file = ActivityLog.class.getResourceAsStream("version.txt")) {
-            return file == null ? UNKNOWN_VERSION : new String(file.readAllBytes(), StandardCharsets.UTF_8).strip();
-        } catch (IOException unreadable) {
-            return UNKNOWN_VERSION;
-        }
     }
 
     /** Logs the outcome of a call at DEBUG level. */
