@@ -2,11 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.operator;
 
-import io.idempotent.internal.support.settings.LibraryVersion;
 import java.util.List;
 
 import io.idempotent.IdempotencyEvent;
 import io.idempotent.Refusal;
+import io.idempotent.internal.support.settings.LibraryVersion;
 import io.idempotent.spi.Monitoring;
 
 /** Logs the library's startup and the outcome of each call. No message contains the value of a key or a payload. */

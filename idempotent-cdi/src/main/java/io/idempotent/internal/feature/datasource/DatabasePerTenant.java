@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.datasource;
 
-import io.idempotent.internal.feature.datasource.database.QueriedDatabases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import java.util.function.Consumer;
 
 import io.idempotent.internal.feature.datasource.database.DeferredStore;
 import io.idempotent.internal.feature.datasource.database.OpenDatabase;
+import io.idempotent.internal.feature.datasource.database.QueriedDatabases;
 import io.idempotent.internal.feature.tenant.FanOut;
 import io.idempotent.internal.feature.tenant.TenantContext;
 import io.idempotent.internal.feature.tenant.TenantMaintenance;

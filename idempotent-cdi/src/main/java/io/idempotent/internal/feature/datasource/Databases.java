@@ -2,12 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.datasource;
 
-import io.idempotent.internal.feature.datasource.database.QueriedDatabases;
 import java.time.Duration;
 import java.util.List;
 
 import io.idempotent.internal.feature.datasource.database.LazyDatabase;
 import io.idempotent.internal.feature.datasource.database.OpenDatabase;
+import io.idempotent.internal.feature.datasource.database.QueriedDatabases;
 import io.idempotent.internal.operator.StoreStatus;
 import io.idempotent.internal.support.background.Background;
 import io.idempotent.internal.support.settings.Problem;

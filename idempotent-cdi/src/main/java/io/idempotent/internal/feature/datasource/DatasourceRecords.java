@@ -2,27 +2,27 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.datasource;
 
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import io.idempotent.internal.operator.CurrentCall;
-import io.idempotent.internal.operator.RecordDetails;
-import io.idempotent.internal.feature.datasource.database.QueriedDatabases;
-import java.util.Set;
-import io.idempotent.IdempotencyException;
-import java.util.function.BiPredicate;
 import java.util.ArrayList;
-import java.util.function.Supplier;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.idempotent.IdempotencyException;
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.PeriodicJob;
+import io.idempotent.internal.feature.datasource.database.QueriedDatabases;
+import io.idempotent.internal.operator.CurrentCall;
 import io.idempotent.internal.operator.OperatorRecords;
+import io.idempotent.internal.operator.RecordDetails;
 import io.idempotent.internal.operator.SearchResult;
 import io.idempotent.internal.store.sql.admin.SqlJobs;
 import org.jspecify.annotations.Nullable;
@@ -58,8 +58,12 @@ public final class DatasourceRecords implements OperatorRecords {
                 .sorted(Comparator.comparing(each -> !each.isUp()))
                 .toList();
         for (Datasource each : respondingFirst) {
-            Optional<IdempotencyRecord> found = each.databases().queried().inOne(tenant, (owner, records) ->
-                    records.find(operation, tenant, caller, key).map(new RecordPlace(each, owner)::mark));
+            Optional<IdempotencyRecord> found = each.databases()
+                    .queried()
+                    .inOne(
+                            tenant,
+                            (owner, records) -> records.find(operation, tenant, caller, key)
+                                    .map(new RecordPlace(each, owner)::mark));
             if (found.isPresent()) {
                 return found;
             }
@@ -72,13 +76,15 @@ public final class DatasourceRecords implements OperatorRecords {
         List<Datasource> responding = status.toQuery();
         SearchResult all = SearchResult.EMPTY;
         for (Datasource each : responding) {
-            all = all.merge(orGap(() -> search(each, most, records -> records.findByKeyPart(part, most, isTimeUp))), most);
+            all = all.merge(
+                    orGap(() -> search(each, most, records -> records.findByKeyPart(part, most, isTimeUp))), most);
         }
         return responding.containsAll(datasources.distinct()) ? all : all.withGap(SearchResult.Reason.UNAVAILABLE);
     }
 
     /** Searches one database after the other, because {@code fromAll} would take a large one for down. */
-    private static SearchResult search(Datasource datasource, int most, Function<OperatorRecords, SearchResult> search) {
+    private static SearchResult search(
+            Datasource datasource, int most, Function<OperatorRecords, SearchResult> search) {
         QueriedDatabases databases = datasource.databases().queried();
         boolean wereAllUp = databases.areAllUp();
         List<Optional<String>> owners = databases.fromAll((owner, _) -> List.of(owner));
@@ -86,7 +92,8 @@ public final class DatasourceRecords implements OperatorRecords {
                 ? SearchResult.EMPTY
                 : SearchResult.EMPTY.withGap(SearchResult.Reason.UNAVAILABLE);
         for (Optional<String> owner : owners) {
-            SearchResult ofOne = orGap(() -> databases.inOne(owner, (_, records) -> Optional.of(search.apply(records)))
+            SearchResult ofOne = orGap(() -> databases
+                    .inOne(owner, (_, records) -> Optional.of(search.apply(records)))
                     .orElse(SearchResult.EMPTY));
             all = all.merge(ofOne.mapRecords(new RecordPlace(datasource, owner)::mark), most);
         }
@@ -115,8 +122,12 @@ public final class DatasourceRecords implements OperatorRecords {
 
     /** A job without a record is left out if another tenant's database has one, since the job evidently runs there. */
     private Stream<PeriodicJob> jobsIn(Datasource datasource, int most) {
-        List<PeriodicJob> all = datasource.databases().queried().fromAll((owner, records) ->
-                records.jobs(most).stream().map(new RecordPlace(datasource, owner)::mark).toList());
+        List<PeriodicJob> all = datasource
+                .databases()
+                .queried()
+                .fromAll((owner, records) -> records.jobs(most).stream()
+                        .map(new RecordPlace(datasource, owner)::mark)
+                        .toList());
         Set<String> recorded = all.stream()
                 .filter(job -> job.record().isPresent())
                 .map(PeriodicJob::operation)
@@ -207,8 +218,11 @@ public final class DatasourceRecords implements OperatorRecords {
         requirePositive(most);
         List<IdempotencyRecord> all = new ArrayList<>();
         for (Datasource each : status.toQuery()) {
-            all.addAll(each.databases().queried().fromAll((owner, records) ->
-                    query.apply(records).stream().map(new RecordPlace(each, owner)::mark).toList()));
+            all.addAll(each.databases()
+                    .queried()
+                    .fromAll((owner, records) -> query.apply(records).stream()
+                            .map(new RecordPlace(each, owner)::mark)
+                            .toList()));
         }
         return all.stream().sorted(order).limit(most).toList();
     }
@@ -220,7 +234,8 @@ public final class DatasourceRecords implements OperatorRecords {
     }
 
     private boolean change(String id, BiPredicate<OperatorRecords, String> step) {
-        return on(id, (_, records, local) -> Optional.of(step.test(records, local))).orElse(false);
+        return on(id, (_, records, local) -> Optional.of(step.test(records, local)))
+                .orElse(false);
     }
 
     private <T> Optional<T> on(String id, RecordStep<T> step) {

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.datasource;
 
-import io.idempotent.internal.feature.datasource.database.QueriedDatabases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +16,7 @@ import java.util.function.Supplier;
 
 import io.idempotent.internal.feature.datasource.database.LazyDatabase;
 import io.idempotent.internal.feature.datasource.database.OpenDatabase;
+import io.idempotent.internal.feature.datasource.database.QueriedDatabases;
 import io.idempotent.internal.operator.StoreStatus;
 import io.idempotent.internal.store.sql.SqlStore;
 import io.idempotent.internal.store.sql.admin.PacedPurge;

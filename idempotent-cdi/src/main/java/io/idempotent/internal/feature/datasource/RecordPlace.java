@@ -2,12 +2,14 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.datasource;
 
-import io.idempotent.PeriodicJob;
 import java.nio.charset.StandardCharsets;
-import io.idempotent.internal.support.settings.DatasourceName;
 import java.util.Base64;
-import io.idempotent.IdempotencyRecord;
 import java.util.Optional;
+
+import io.idempotent.IdempotencyRecord;
+import io.idempotent.PeriodicJob;
+import io.idempotent.internal.support.settings.DatasourceName;
+
 /**
  * The database that has a record. Row ids are not unique across databases, so the id that operators get ends with the
  * tenant that has its own database, and then with the datasource unless that is {@code idempotent.datasource}.
@@ -56,7 +58,12 @@ record RecordPlace(Datasource datasource, Optional<String> tenant) {
 
     PeriodicJob mark(PeriodicJob job) {
         return new PeriodicJob(
-                job.operation(), job.period(), job.state(), job.lastRun(), job.nextDue(), job.record().map(this::mark));
+                job.operation(),
+                job.period(),
+                job.state(),
+                job.lastRun(),
+                job.nextDue(),
+                job.record().map(this::mark));
     }
 
     /** Encodes the name of a database for an id, which must be safe in a URL. */

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.tenant;
 
-import io.idempotent.internal.feature.datasource.database.QueriedDatabases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,6 +18,7 @@ import java.util.function.LongSupplier;
 import io.idempotent.IdempotencyException;
 import io.idempotent.Refusal;
 import io.idempotent.internal.feature.datasource.database.OpenDatabase;
+import io.idempotent.internal.feature.datasource.database.QueriedDatabases;
 import io.idempotent.internal.feature.tenant.TenantDatabase.Health;
 import io.idempotent.internal.operator.StoreStatus;
 import io.idempotent.internal.store.sql.admin.SqlAdmin;

@@ -2,11 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.feature.datasource.database;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import java.util.List;
+
 import io.idempotent.internal.operator.OperatorRecords;
-import java.util.Optional;
+
 /** The databases behind one datasource, as operators query them: its only one, or that of each tenant. */
 public interface QueriedDatabases {
 
