@@ -255,14 +255,10 @@ public final class Attempt {
     /**
      * Declares that the running call must not be recorded as done, whatever its method returns or throws.
      *
-     * @throws IllegalStateException if the method has ended, so that the call may be recorded as done
+     * @return false if the method has ended, so that the call may be recorded as done
      */
-    public void markNotDone() {
-        if (!report(AttemptState::markedNotDone).isMethodRunning()) {
-            throw new IllegalStateException(
-                    "Operation '" + operationName()
-                            + "': markNotDone() came too late. Call it before the method returns, or before its stage completes.");
-        }
+    public boolean markNotDone() {
+        return report(AttemptState::markedNotDone).isMethodRunning();
     }
 
     /**

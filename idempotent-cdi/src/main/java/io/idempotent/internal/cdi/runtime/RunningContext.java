@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 import io.idempotent.IdempotencyContext;
 import io.idempotent.internal.feature.childkey.ChildKeys;
-import io.idempotent.internal.feature.http.EnclosingKey;
+import io.idempotent.internal.feature.http.MissingHeader;
 import io.idempotent.internal.protocol.Attempt;
 import io.idempotent.internal.protocol.StoreState;
 
@@ -30,7 +30,7 @@ public record RunningContext(Supplier<Optional<Attempt>> attempt) implements Ide
 
     /** Returns the attempt whose key identifies the work, so that its child keys are the same in a retry. */
     private Attempt keyed() {
-        return EnclosingKey.of(requireAttempt());
+        return MissingHeader.keyedOf(requireAttempt());
     }
 
     @Override
@@ -60,7 +60,13 @@ public record RunningContext(Supplier<Optional<Attempt>> attempt) implements Ide
 
     @Override
     public void markNotDone() {
-        requireAttempt().markNotDone();
+        Attempt running = requireAttempt();
+        // Without its header, a method that responds through an AsyncResponse has ended when it returns.
+        if (!running.markNotDone() && !MissingHeader.marks(running)) {
+            throw new IllegalStateException(
+                    "Operation '" + running.operationName()
+                            + "': markNotDone() came too late. Call it before the method returns, or before its stage completes.");
+        }
     }
 
     @Override

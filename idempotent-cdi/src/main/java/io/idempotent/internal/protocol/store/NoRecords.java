@@ -5,6 +5,7 @@ package io.idempotent.internal.protocol.store;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 import io.idempotent.TransactionLostException;
@@ -21,9 +22,9 @@ import io.idempotent.spi.Transition;
  * The store for a call without a key. It lets every call run and stores nothing. The call can therefore run as an
  * ordinary attempt, with the same context and transaction rules as a call that has a key.
  *
- * @param replaced the store that the operation uses for calls with a key
+ * @param replaced the store that the operation uses for calls with a key; empty if the call must not touch it
  */
-public record NoRecords(IdempotencyStore replaced) implements IdempotencyStore {
+public record NoRecords(Optional<IdempotencyStore> replaced) implements IdempotencyStore {
     @Override
     public Acquisition acquire(Reservation reservation) {
         Hold hold =
@@ -63,7 +64,7 @@ public record NoRecords(IdempotencyStore replaced) implements IdempotencyStore {
      */
     public Transition preventSilentRollback(String operation) {
         try {
-            TransactionGuard.of(replaced)
+            replaced.flatMap(TransactionGuard::of)
                     .filter(guard -> !guard.mayRestart())
                     .ifPresent(TransactionGuard::preventSilentRollback);
             return Transition.APPLIED;
