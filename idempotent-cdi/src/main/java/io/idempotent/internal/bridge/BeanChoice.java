@@ -13,11 +13,7 @@ public final class BeanChoice {
 
     /** Selects the bean with any qualifier. If that is ambiguous, the bean with the default qualifier is preferred. */
     public static <T> Instance<T> of(Class<T> type) {
-        return among(CDI.current().select(type, Any.Literal.INSTANCE));
-    }
-
-    /** Chooses in the same way among the beans of an injection point with {@code @Any}. */
-    public static <T> Instance<T> among(Instance<T> any) {
+        Instance<T> any = CDI.current().select(type, Any.Literal.INSTANCE);
         return any.isAmbiguous() && any.select(Default.Literal.INSTANCE).isResolvable()
                 ? any.select(Default.Literal.INSTANCE)
                 : any;

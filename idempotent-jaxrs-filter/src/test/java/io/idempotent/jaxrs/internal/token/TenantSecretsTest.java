@@ -2,20 +2,14 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.token;
 
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
-
-import jakarta.enterprise.inject.Instance;
 
 import io.idempotent.internal.cdi.HttpBridge;
 import io.idempotent.internal.support.settings.HttpSettings;
 import io.idempotent.internal.support.settings.SettingsReader;
 import io.idempotent.spi.Bytes;
-import io.idempotent.spi.TenantResolver;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,10 +18,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 class TenantSecretsTest {
     private final AtomicReference<String> tenant = new AtomicReference<>();
 
-    @SuppressWarnings("unchecked")
     private Tokens node() {
-        TenantResolver resolver = () -> Optional.of(tenant.get());
         HttpBridge bridge = new HttpBridge() {
+            @Override
+            public Optional<String> tenant() {
+                return Optional.of(tenant.get());
+            }
+
             @Override
             public HttpSettings settings() {
                 return SettingsReader.read(_ -> Optional.empty()).http();
@@ -38,18 +35,7 @@ class TenantSecretsTest {
                 return Bytes.of(tenant.get().repeat(8).getBytes(StandardCharsets.UTF_8));
             }
         };
-        return new Tokens(
-                bridge,
-                stub(
-                        Instance.class,
-                        Map.of("isUnsatisfied", () -> false, "isAmbiguous", () -> false, "get", () -> resolver)));
-    }
-
-    private static <T> T stub(Class<T> type, Map<String, Supplier<?>> results) {
-        return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(),
-                new Class<?>[] {type},
-                (self, method, arguments) -> results.get(method.getName()).get()));
+        return new Tokens(bridge);
     }
 
     @Test
