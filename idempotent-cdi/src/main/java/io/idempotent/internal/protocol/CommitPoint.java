@@ -270,8 +270,8 @@ public final class CommitPoint {
     }
 
     /**
-     * Handles the commit point after the method has thrown. A failure here marks the transaction for rollback, and is
-     * added to the method's exception as suppressed.
+     * Handles the commit point after the method has thrown. A failure here marks the transaction for rollback. In a
+     * caller's transaction, it replaces the method's exception, which that caller may catch and expect to commit.
      */
     private void completeAfterFailure(Attempt attempt, Transaction transaction, Throwable failure) {
         try {
@@ -287,6 +287,10 @@ public final class CommitPoint {
             take(step, attempt, transaction, exit);
         } catch (RuntimeException | Error unrecorded) {
             transaction.setRollbackOnly();
+            if (attempt.state().transaction().scope() == Scope.SHARED) {
+                unrecorded.addSuppressed(failure);
+                throw unrecorded;
+            }
             failure.addSuppressed(unrecorded);
         }
     }

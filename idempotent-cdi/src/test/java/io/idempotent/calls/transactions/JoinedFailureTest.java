@@ -24,6 +24,7 @@ import io.idempotent.CallResult;
 import io.idempotent.CallResult.Status;
 import io.idempotent.CommittedFailureException;
 import io.idempotent.Idempotency;
+import io.idempotent.IdempotencyException;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
 import io.idempotent.IdempotentOperation;
@@ -38,6 +39,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -154,6 +157,30 @@ class JoinedFailureTest {
 
         assertThatThrownBy(() -> orders.declared(order, () -> "paid")).isInstanceOf(CommittedFailureException.class);
         assertRows(1, 1);
+    }
+
+    /** A caller that caught the method's own exception would return a success, and its container roll back silently. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void failureThatCannotBeRecorded_tellsTheCallerThatItsTransactionIsLost(boolean isDeclared) throws Exception {
+        Step step = isDeclared ? orders::declared : orders::suppressed;
+        IOException declined = new IOException("declined");
+        transaction.begin();
+        try {
+            ledger.add("caller of " + order);
+            assertThatThrownBy(() -> step.run(order, () -> {
+                        application.execute("DELETE FROM idempotency_reservation");
+                        throw declined;
+                    }))
+                    .isInstanceOf(IdempotencyException.class)
+                    .hasSuppressedException(declined);
+            assertThat(transaction.getStatus()).isEqualTo(jakarta.transaction.Status.STATUS_MARKED_ROLLBACK);
+        } finally {
+            transaction.rollback();
+        }
+
+        step.run(order, () -> "paid");
+        assertRows(0, 1);
     }
 
     @Test
