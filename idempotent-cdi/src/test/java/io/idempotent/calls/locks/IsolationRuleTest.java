@@ -49,6 +49,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @DatabaseSource({"MARIADB", "POSTGRESQL"})
 class IsolationRuleTest {
     private static final String TEA = "tea";
+    private static final List<WhenInProgress> MODES =
+            List.of(WhenInProgress.REJECT, WhenInProgress.WAIT, WhenInProgress.SKIP);
 
     @AutoClose
     private static final RedisProcess REDIS = RedisProcess.started();
@@ -126,7 +128,7 @@ class IsolationRuleTest {
         start(kind, READ_COMMITTED);
 
         int expected = 0;
-        for (WhenInProgress mode : WhenInProgress.values()) {
+        for (WhenInProgress mode : MODES) {
             IdempotentOperation<Void> lock =
                     lock("lock-" + mode).whenInProgress(mode).build();
             expected += 2;
@@ -159,13 +161,13 @@ class IsolationRuleTest {
     void callerThatReadsFirst_isRejectedAtRepeatableRead_andNeverSkipped(Store kind) throws Exception {
         start(kind, REPEATABLE_READ);
 
-        for (WhenInProgress mode : WhenInProgress.values()) {
+        for (WhenInProgress mode : MODES) {
             IdempotentOperation<Void> lock =
                     lock("lock-" + mode).whenInProgress(mode).build();
             assertThatThrownBy(() -> afterAnotherHolder(lock, () -> stock.addOne(TEA)), "%s", mode)
                     .isInstanceOf(InvalidOperationException.class);
         }
-        assertThat(stock.readTotal(TEA)).as("the holders without a caller").isEqualTo(WhenInProgress.values().length);
+        assertThat(stock.readTotal(TEA)).as("the holders without a caller").isEqualTo(MODES.size());
     }
 
     @ParameterizedTest
@@ -309,9 +311,9 @@ class IsolationRuleTest {
         assertThat(stock.readTotal(TEA)).isOne();
     }
 
-    /** Any other driver would need a round trip for each call, so the library relies on the pool's level. */
+    /** A restart or a failover of the database can do the same to every connection of the pool. */
     @Test
-    void connectionThatRaisesItsLevel_isRejectedIfItsDriverKnowsThat() throws Exception {
+    void connectionThatRaisesItsLevel_isRejected() throws Exception {
         start(Store.DATABASE, READ_COMMITTED);
         IdempotentOperation<Void> lock = lock("lock").build();
         Callable<Boolean> call = () -> stock.inTransaction(() -> {
@@ -319,11 +321,9 @@ class IsolationRuleTest {
             return run(lock, () -> 0);
         });
 
-        if (database == TestDatabase.MARIADB && !database.isMySql()) {
-            assertThatThrownBy(call::call).isInstanceOf(InvalidOperationException.class);
-        } else {
-            assertThat(call.call()).isTrue();
-        }
+        assertThatThrownBy(call::call)
+                .isInstanceOf(InvalidOperationException.class)
+                .hasMessageContaining("IDEMPOTENT-735");
     }
 
     private void setLevel(int level) throws Exception {

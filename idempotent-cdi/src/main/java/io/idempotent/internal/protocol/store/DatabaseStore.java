@@ -47,10 +47,7 @@ public interface DatabaseStore extends IdempotencyStore {
     /** Returns the isolation level with which the pool hands out its connections. It is read once. */
     Isolation isolationOfPool();
 
-    /**
-     * Returns the isolation level of the calling thread's transaction. To save a round trip, this is the pool's level
-     * if that is READ COMMITTED, and the driver would have to ask the database.
-     */
+    /** Asks the connection of the calling thread's transaction for its isolation level. */
     Isolation isolationOfTransaction();
 
     /** Returns whether a reservation can commit without waiting for the disk, as {@link Reservation#commitsAsync} asks. */

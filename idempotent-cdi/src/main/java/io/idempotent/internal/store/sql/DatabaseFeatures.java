@@ -42,8 +42,6 @@ public record DatabaseFeatures(
         LOST_COMMITS,
         /** Several schemas have the library's tables, so two threads may reach different tables with one statement. */
         SEVERAL_SCHEMAS,
-        /** The driver knows the isolation level of a connection without a round trip. */
-        TRACKED_ISOLATION,
         /** The database user may read the id of a transaction. */
         TRANSACTION_IDS
     }

@@ -14,11 +14,6 @@ import io.idempotent.spi.Hold;
 /** What a database reveals about the caller's transaction, so that a silent rollback is noticed. */
 public interface TransactionDialect {
 
-    /** Returns whether the connection's driver knows its isolation level without asking the database. */
-    default boolean tracksIsolation(Connection connection) throws SQLException {
-        return false;
-    }
-
     /**
      * Returns true if the outcome that the current transaction wrote for one of these attempts has been undone. A claim
      * inserts its row with a placeholder outcome, which the real outcome later replaces. So a row that still has the

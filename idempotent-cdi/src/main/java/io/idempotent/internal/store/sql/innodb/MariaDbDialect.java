@@ -3,7 +3,6 @@
 package io.idempotent.internal.store.sql.innodb;
 
 import java.sql.Connection;
-import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -53,15 +52,6 @@ public final class MariaDbDialect extends InnoDbDialect {
 
     public MariaDbDialect() {
         super("idle_transaction_timeout", "LOCK IN SHARE MODE NOWAIT");
-    }
-
-    /** The server reports each change of the level to MariaDB's own driver. */
-    @Override
-    public boolean tracksIsolation(Connection connection) throws SQLException {
-        DatabaseMetaData about = connection.getMetaData();
-        int major = about.getDriverMajorVersion();
-        return about.getDriverName().startsWith("MariaDB")
-                && (major > 3 || (major == 3 && about.getDriverMinorVersion() >= 5));
     }
 
     @Override
