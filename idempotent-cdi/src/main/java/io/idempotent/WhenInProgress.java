@@ -4,10 +4,7 @@ package io.idempotent;
 
 /** Selects what happens to a duplicate while the first call with the same key is still running. */
 public enum WhenInProgress {
-    /**
-     * The duplicate is rejected at once with {@link OperationInProgressException}. A request with a header key may
-     * {@linkplain Idempotent#whenInProgress() wait first}.
-     */
+    /** The duplicate is rejected at once with {@link OperationInProgressException}. */
     REJECT,
     /**
      * The duplicate waits up to {@link Idempotent#waitLimit()} for the first call to finish, and is then handled as if
@@ -24,5 +21,12 @@ public enum WhenInProgress {
      * time. The method must return {@code void} or an {@code Optional}, which is empty for a skipped call. Do not use
      * this for HTTP requests, because the client would not learn whether the first call succeeds.
      */
-    SKIP
+    SKIP,
+
+    /**
+     * A request with a header key waits, a periodic job is skipped, and any other duplicate is rejected.
+     *
+     * @since 3.0.0
+     */
+    DEFAULT
 }

@@ -95,7 +95,7 @@ public record DefinitionReader(
                 isPayloadDeclared,
                 annotation().includePrincipal(),
                 annotation().shared(),
-                readChoice("whenInProgress", resolveWhenInProgress(whenSucceeded, waitLimit)),
+                readWhenInProgress(whenSucceeded, waitLimit),
                 asksToWait(),
                 whenSucceeded,
                 List.copyOf(Arrays.asList(annotation().replayOn())),
@@ -176,14 +176,10 @@ public record DefinitionReader(
                 && (binding.type() == KeyType.HEADER || binding.type() == KeyType.OPTIONAL_HEADER);
     }
 
-    /**
-     * Returns {@code whenInProgress} as it is without an override. {@code REJECT} is the annotation's default, and
-     * reflection cannot tell whether the application wrote it. So it is treated as unset, and replaced by {@code SKIP}
-     * or {@code WAIT} if the operation has that as its default.
-     */
-    private WhenInProgress resolveWhenInProgress(WhenSucceeded whenSucceeded, Duration waitLimit) {
-        if (annotation().whenInProgress() != WhenInProgress.REJECT) {
-            return annotation().whenInProgress();
+    private WhenInProgress readWhenInProgress(WhenSucceeded whenSucceeded, Duration waitLimit) {
+        WhenInProgress declared = readChoice("whenInProgress", annotation().whenInProgress());
+        if (declared != WhenInProgress.DEFAULT) {
+            return declared;
         }
         if (isJob() && whenSucceeded != WhenSucceeded.REJECT) {
             return WhenInProgress.SKIP;
