@@ -192,7 +192,9 @@ final class RequestContent {
             return digestBytes(content);
         }
         byte[] beginning = content.readNBytes(longestText() + 1);
-        Optional<Bytes> values = beginning.length > longestText() ? Optional.empty() : hashShortText(beginning);
+        Optional<Bytes> values = beginning.length > longestText()
+                ? Optional.empty()
+                : ParserMemory.reserveFor(beginning.length, () -> hashShortText(beginning));
         return values.isPresent() && beginning.length <= limit
                 ? values.map(BodyDigest.OfValues::new)
                 : digestBytes(new SequenceInputStream(new ByteArrayInputStream(beginning), content));
@@ -211,7 +213,11 @@ final class RequestContent {
     private Optional<Bytes> hashValues(SpooledBody body, CanonicalForm form) throws IOException {
         Reading<Bytes> values = content -> hashStream(content, form);
         boolean mayHaveValues = isForm() || (isJson() && !body.hasAtMost(0));
-        return mayHaveValues ? read(body, values, values) : Optional.empty();
+        if (!mayHaveValues) {
+            return Optional.empty();
+        }
+        long mostBytes = encoding.equals("identity") ? body.size() : limit;
+        return ParserMemory.reserveFor(mostBytes, () -> read(body, values, values));
     }
 
     private Optional<Bytes> hashStream(InputStream content, CanonicalForm form) throws IOException {

@@ -192,6 +192,10 @@ public final class SpooledBody implements AutoCloseable {
         }
     }
 
+    long size() throws IOException {
+        return file.isPresent() ? file.get().size() : beginning.length;
+    }
+
     boolean hasAtMost(int bytes) {
         return file.isEmpty() && beginning.length <= bytes;
     }
