@@ -387,13 +387,15 @@ class PeriodTest {
         }
 
         @Test
-        void timersThatShareAKey_getAWarning_unlikeOneThatReplacesAnother() {
+        void timersThatShareAKey_areRejected_unlikeOneThatReplacesAnother() {
             Timer first = interval(Duration.ofHours(1));
             Timer second = interval(Duration.ofHours(1));
             try (LogBook log = LogBook.open()) {
                 List.of(first, first, second, second).forEach(timer -> jobs.onSchedule("shared", timer));
                 assertThat(log.warnings()).isEmpty();
-                jobs.onSchedule("shared", first);
+                assertThatThrownBy(() -> jobs.onSchedule("shared", first))
+                        .isInstanceOf(IdempotencyException.class)
+                        .hasMessageContaining("IDEMPOTENT-445");
                 assertThat(log.warnings()).singleElement().asString().contains("IDEMPOTENT-445");
             }
         }
