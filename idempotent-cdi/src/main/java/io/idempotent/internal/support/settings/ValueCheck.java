@@ -71,7 +71,7 @@ final class ValueCheck {
 
     /** An undefined variable unsets the whole value, so the default would apply. Payara leaves out only the variable. */
     private Optional<Problem> undefined(String setting, Line inEffect) {
-        if (!configuration.expandsVariables() || !hasUndefinedVariable(inEffect.rawValue(), new HashSet<>())) {
+        if (!configuration.expandsVariables() || !isUnresolved(setting, inEffect.rawValue())) {
             return Optional.empty();
         }
         return Optional.of(new Problem(
@@ -81,11 +81,23 @@ final class ValueCheck {
                         + " setting unset, make ${NAME:} its whole value"));
     }
 
+    /** A variable in another syntax counts if it leaves the setting without a value. */
+    private boolean isUnresolved(String setting, String rawValue) {
+        if (Variable.beginsIn(rawValue) && Variable.findIn(rawValue).isEmpty()) {
+            return configuration.expandedValue(setting).isEmpty();
+        }
+        return hasUndefinedVariable(rawValue, new HashSet<>());
+    }
+
     private boolean hasUndefinedVariable(String rawValue, Set<Variable> seen) {
         return Variable.findIn(rawValue).stream().filter(seen::add).anyMatch(variable -> isUndefined(variable, seen));
     }
 
-    private boolean isUndefined(Variable variable, Set<Variable> seen) {
+    private boolean isUndefined(Variable written, Set<Variable> seen) {
+        if (hasUndefinedVariable(written.name(), seen)) {
+            return true;
+        }
+        Variable variable = written.withNameExpanded(configuration::expand);
         Optional<String> rawValue = configuration.rawValueOf(variable);
         if (rawValue.isEmpty() && configuration.expand(variable.name()).isPresent()) {
             // The server has computed a value that no source has.

@@ -51,6 +51,24 @@ class ConfigurationTest {
     }
 
     @Test
+    void parentOfAParentProfile_counts() {
+        Config config = config(source(
+                100,
+                Map.of(
+                        Config.PROFILE,
+                        "prod",
+                        "%prod.smallrye.config.profile.parent",
+                        "cloud",
+                        "%cloud.smallrye.config.profile.parent",
+                        "base",
+                        "%base." + LEASE,
+                        "${UNSET}")));
+
+        assertThat(Profiles.active(config)).containsExactly("prod", "cloud", "base");
+        assertThat(errors(config)).containsExactly("692");
+    }
+
+    @Test
     void higherSource_hidesAnUndefinedVariable_alsoWithAnEmptyValue() {
         for (String value : List.of("", "5s")) {
             Config config =
