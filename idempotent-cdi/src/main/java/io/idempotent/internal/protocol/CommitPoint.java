@@ -271,7 +271,7 @@ public final class CommitPoint {
 
     /**
      * Handles the commit point after the method has thrown. A failure here marks the transaction for rollback. In a
-     * caller's transaction, it replaces the method's exception, which that caller may catch and expect to commit.
+     * caller's transaction, the method's exception is then wrapped, because that caller may catch it and expect to commit.
      */
     private void completeAfterFailure(Attempt attempt, Transaction transaction, Throwable failure) {
         try {
@@ -288,8 +288,12 @@ public final class CommitPoint {
         } catch (RuntimeException | Error unrecorded) {
             transaction.setRollbackOnly();
             if (attempt.state().transaction().scope() == Scope.SHARED) {
-                unrecorded.addSuppressed(failure);
-                throw unrecorded;
+                TransactionLostException lost = TransactionLostException.rolledBack(
+                        attempt.operationName(),
+                        "its failure could not be recorded in the caller's transaction, which is rolled back.",
+                        failure);
+                lost.addSuppressed(unrecorded);
+                throw lost;
             }
             failure.addSuppressed(unrecorded);
         }

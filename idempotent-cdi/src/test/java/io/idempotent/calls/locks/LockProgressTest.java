@@ -413,8 +413,13 @@ class LockProgressTest {
             if (!mayBeRejected) {
                 throw rejected;
             }
-            assertThat(rejected)
-                    .hasMessageContaining(cluster.hasSnapshots() ? "READ COMMITTED" : "The method did not run");
+            if (setup == Cluster.Setup.SNAPSHOT_ISOLATION && rejected.getMessage().contains("could not be recorded")) {
+                // The work's own conflict has rolled back the whole transaction, and the lock's record with it.
+                assertThat(rejected).cause().isInstanceOf(SQLException.class);
+            } else {
+                assertThat(rejected)
+                        .hasMessageContaining(cluster.hasSnapshots() ? "READ COMMITTED" : "The method did not run");
+            }
             return Optional.empty();
         } catch (SQLException conflict) {
             // H2, and MariaDB with snapshot isolation, reject the work's own access to a row that has changed since.

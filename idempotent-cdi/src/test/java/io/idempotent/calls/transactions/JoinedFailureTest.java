@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.transactions;
 
+import io.idempotent.TransactionLostException;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
@@ -24,7 +25,6 @@ import io.idempotent.CallResult;
 import io.idempotent.CallResult.Status;
 import io.idempotent.CommittedFailureException;
 import io.idempotent.Idempotency;
-import io.idempotent.IdempotencyException;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.Idempotent;
 import io.idempotent.IdempotentOperation;
@@ -172,8 +172,8 @@ class JoinedFailureTest {
                         application.execute("DELETE FROM idempotency_reservation");
                         throw declined;
                     }))
-                    .isInstanceOf(IdempotencyException.class)
-                    .hasSuppressedException(declined);
+                    .isInstanceOf(TransactionLostException.class)
+                    .hasCause(declined);
             assertThat(transaction.getStatus()).isEqualTo(jakarta.transaction.Status.STATUS_MARKED_ROLLBACK);
         } finally {
             transaction.rollback();
