@@ -413,7 +413,8 @@ class LockProgressTest {
             if (!mayBeRejected) {
                 throw rejected;
             }
-            if (setup == Cluster.Setup.SNAPSHOT_ISOLATION && rejected.getMessage().contains("could not be recorded")) {
+            if (setup == Cluster.Setup.SNAPSHOT_ISOLATION
+                    && rejected.getMessage().contains("could not be recorded")) {
                 // The work's own conflict has rolled back the whole transaction, and the lock's record with it.
                 assertThat(rejected).cause().isInstanceOf(SQLException.class);
             } else {

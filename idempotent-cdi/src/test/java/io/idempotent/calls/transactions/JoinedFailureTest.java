@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.transactions;
 
-import io.idempotent.TransactionLostException;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
@@ -30,6 +29,7 @@ import io.idempotent.Idempotent;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.InvalidOperationException;
 import io.idempotent.Recovery;
+import io.idempotent.TransactionLostException;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.calls.Ledger;
 import io.idempotent.testing.Application;

@@ -13,7 +13,6 @@ import io.idempotent.InvalidOperationException;
 import io.idempotent.it.locks.app.Caller;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.ServerUnderTest;
-import io.idempotent.it.server.WildFlyServer;
 import io.idempotent.testing.Eventually;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.function.Executable;
@@ -59,10 +58,12 @@ final class LockRecipes {
     private final Http first;
     private final Http last;
     private final ServerUnderTest lastServer;
+    private final int poolSize;
 
-    /** The server is that of the last node. */
-    LockRecipes(LockTraffic traffic, List<Http> nodes, ServerUnderTest lastServer) {
+    /** The server and the size of its pool are those of the last node. */
+    LockRecipes(LockTraffic traffic, List<Http> nodes, ServerUnderTest lastServer, int poolSize) {
         this.lastServer = lastServer;
+        this.poolSize = poolSize;
         this.traffic = traffic;
         this.nodes = nodes;
         this.first = nodes.get(0);
@@ -194,7 +195,6 @@ final class LockRecipes {
         traffic.run(StockCall.of(last, OWN_TRANSACTION, article));
         String other = usedArticle(OWN_TRANSACTION);
         traffic.run(StockCall.of(last, OWN_TRANSACTION, other));
-        int poolSize = lastServer instanceof WildFlyServer ? 20 : 32;
         traffic.runBesideOccupiedConnections(poolSize - 1, StockCall.of(last, JOINED, other));
 
         assertThat(queueAtLastLock(OWN_TRANSACTION, StockCall.of(last, RECEIPT, article)))
