@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.logins;
 
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -34,21 +35,23 @@ final class LoginWars {
 
     private LoginWars() {}
 
-    static Deployment withBasic(Map<String, String> settings) {
-        return write("basic", settings, BasicApplication.class, Passwords.class);
+    static Deployment withBasic(Map<String, String> settings, List<Class<?>> moreBeans) {
+        return write("basic", settings, moreBeans, BasicApplication.class, Passwords.class);
     }
 
-    static Deployment withJwt(Map<String, String> settings) {
-        return write("bearer", settings, JwtApplication.class);
+    static Deployment withJwt(Map<String, String> settings, List<Class<?>> moreBeans) {
+        return write("bearer", settings, moreBeans, JwtApplication.class);
     }
 
-    private static Deployment write(String name, Map<String, String> settings, Class<?>... login) {
+    private static Deployment write(
+            String name, Map<String, String> settings, List<Class<?>> moreBeans, Class<?>... login) {
         String lines = settings.entrySet().stream()
                 .map(setting -> setting.toString().replace("\n", "\\n"))
                 .collect(Collectors.joining("\n"));
         WebArchive war = TestArchives.war(Libraries.own(), lines, "idempotent.datasource=java:app/jdbc/shop")
                 .addPackage(OrderResource.class.getPackage())
                 .addClasses(login)
+                .addClasses(moreBeans.toArray(Class<?>[]::new))
                 .addClass(InvoiceServlet.class)
                 .setWebXML(new StringAsset(WEB_XML.formatted(name)))
                 // WildFly shows an application its H2 only on request.
