@@ -8,7 +8,7 @@ import io.idempotent.internal.support.settings.ServerLookup;
 /**
  * Estimates how many request threads the library may block. No standard API reports the size of a server's thread pool,
  * so this class relies on the defaults: 5 on GlassFish, 16 per processor on WildFly, and at least 200 on Payara and
- * Quarkus. Open Liberty and Helidon add threads on demand.
+ * Quarkus. Open Liberty adds threads on demand, and Helidon has only virtual ones.
  *
  * <p>Products: GlassFish 8.0, WildFly 39, Payara 7.2026, Quarkus 3.33. Test: {@code ServerGuaranteeIT}.
  */
