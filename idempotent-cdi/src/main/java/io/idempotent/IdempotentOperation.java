@@ -75,7 +75,8 @@ public interface IdempotentOperation<T> {
     /**
      * Runs a batch whose items can fail independently. The items commit in their order, and up to 1,000 of them share a
      * transaction, which is as fast as {@link #runBatch}. If an item fails, the library rolls back, runs the items before
-     * it again, and then runs that item alone. After any other failure, each item of the transaction runs alone.
+     * it again, and then runs that item alone. If PostgreSQL's lock table has no room for the keys, fewer items share a
+     * transaction from then on. After any other failure, each item of the transaction runs alone.
      * <b>The callback can therefore run more than once for an item</b>; at most one run commits, and only the last fires
      * an {@link IdempotencyEvent}. A rollback does not restore Java objects, so create entities inside the callback.
      *

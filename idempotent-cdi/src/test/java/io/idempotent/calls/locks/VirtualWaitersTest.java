@@ -44,7 +44,8 @@ class VirtualWaitersTest {
                     .toList();
 
             lock.key("stock").run(() -> {
-                for (Thread caller : calls.stream().map(Thread::startVirtualThread).toList()) {
+                for (Thread caller :
+                        calls.stream().map(Thread::startVirtualThread).toList()) {
                     Eventually.holds(Duration.ofMinutes(1), () -> !caller.isAlive() || isWaiting(caller));
                 }
             });

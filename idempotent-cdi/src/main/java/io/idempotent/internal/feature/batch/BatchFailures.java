@@ -16,6 +16,7 @@ import io.idempotent.internal.feature.batch.BatchDriver.Phase;
 import io.idempotent.internal.protocol.JoinedFailure;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.protocol.store.CustomStore;
+import io.idempotent.internal.protocol.store.TooManyKeysException;
 import io.idempotent.internal.store.sql.RedactedSqlError;
 import io.idempotent.internal.store.sql.SqlFailures;
 import io.idempotent.internal.support.settings.Message;
@@ -169,6 +170,11 @@ final class BatchFailures {
                 .filter(rejection -> OF_NO_ITEM.contains(rejection.refusal())
                         && !(rejection instanceof TransactionLostException)
                         && !isLostClaim(rejection));
+    }
+
+    /** Returns whether the database has had no room for the keys of the items, or for those of their nested calls. */
+    static boolean hasTooManyKeys(Exception failure) {
+        return Problem.causes(failure).anyMatch(TooManyKeysException.class::isInstance);
     }
 
     /** Returns whether a custom store's database has aborted the transaction in favor of another one. */

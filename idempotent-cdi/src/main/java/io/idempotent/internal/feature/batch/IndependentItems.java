@@ -56,6 +56,9 @@ final class IndependentItems {
 
     private boolean hasMetHeldKey;
 
+    /** The most items that may share a transaction. It only shrinks, so that later pieces are not rejected again. */
+    private int mostShared = Integer.MAX_VALUE;
+
     IndependentItems(BatchServices services, Operation operation, Boundary boundary, Results results) {
         this.services = services;
         this.operation = operation;
@@ -73,15 +76,16 @@ final class IndependentItems {
         List<Item> rest = items;
         int share = items.size();
         while (!rest.isEmpty()) {
-            List<Item> group = rest.subList(0, Math.min(share, rest.size()));
-            int done = group.size();
+            List<Item> group = rest.subList(0, Math.min(Math.min(share, mostShared), rest.size()));
             Trial trial = tryTogether(group);
+            int done = group.size();
             if (trial instanceof Trial.FailedBy bad) {
-                runTogetherOrAlone(group.subList(0, bad.place()));
+                List<Item> before = group.subList(0, bad.place());
+                finish(before, tryTogether(before));
                 runAlone(group.get(bad.place()));
                 done = bad.place() + 1;
-            } else if (trial instanceof Trial.NotShared) {
-                runEachAlone(group);
+            } else {
+                finish(group, trial);
             }
             int good = trial instanceof Trial.FailedBy bad ? bad.place() : done;
             share = Math.max(1, GROWTH * good);
@@ -89,9 +93,15 @@ final class IndependentItems {
         }
     }
 
-    private void runTogetherOrAlone(List<Item> group) throws Exception {
-        if (!(tryTogether(group) instanceof Trial.Committed)) {
-            runEachAlone(group);
+    /** Runs the items of a group, unless its trial has committed them. */
+    private void finish(List<Item> group, Trial trial) throws Exception {
+        switch (trial) {
+            case Trial.Committed _ -> {}
+            case Trial.TooLarge _ -> {
+                mostShared = Math.ceilDiv(group.size(), 2);
+                run(group);
+            }
+            case Trial.FailedBy _, Trial.NotShared _ -> runEachAlone(group);
         }
     }
 
@@ -107,6 +117,9 @@ final class IndependentItems {
 
         /** The item at this place of the group has failed, and nothing speaks against the others. */
         record FailedBy(int place) implements Trial {}
+
+        /** Nothing has committed, because the database has no room for the keys of so many items. */
+        record TooLarge() implements Trial {}
 
         /** Nothing has committed, and each item needs a transaction of its own. */
         record NotShared() implements Trial {}
@@ -150,6 +163,9 @@ final class IndependentItems {
                 suspect = batch.failedItem();
             }
             events.clear();
+            if (BatchFailures.hasTooManyKeys(failure) && !isOutOfTime) {
+                return new Trial.TooLarge();
+            }
             int place = group.stream()
                     .map(Item::index)
                     .toList()

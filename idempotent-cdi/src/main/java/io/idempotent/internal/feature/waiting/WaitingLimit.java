@@ -24,7 +24,9 @@ final class WaitingLimit {
 
     static WaitingLimit ofVirtualThreads(int most) {
         return new WaitingLimit(
-                most, "virtual threads", "note that each waiting call polls the store, and that the setting also limits platform threads");
+                most,
+                "virtual threads",
+                "note that each waiting call polls the store, and that the setting also limits platform threads");
     }
 
     boolean tryEnter() {

@@ -97,7 +97,7 @@ final class FailureLog {
      * Logs the problem for which the library rejects some work, and returns the exception to throw. Each kind of
      * problem is logged at most once a minute.
      */
-    IllegalStateException rejection(Problem problem) {
+    private IllegalStateException rejection(Problem problem) {
         log(problem.place().equals(datasource.place()) ? problem : datasource.concerning(problem));
         return new IllegalStateException(problem.text());
     }

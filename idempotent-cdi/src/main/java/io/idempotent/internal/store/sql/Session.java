@@ -59,11 +59,8 @@ public interface Session {
     /** Registers an action that runs when the current transaction has ended. It may run on any thread. */
     void afterTransaction(Runnable action);
 
-    /**
-     * Logs the problem for which the library rejects some work, and returns the exception to throw. Each kind of
-     * problem is logged at most once a minute.
-     */
-    IllegalStateException rejection(Problem problem);
+    /** Logs a warning that names this session's datasource, unless one of its kind was logged within the last minute. */
+    void warnEveryMinute(Problem problem);
 
     /** Logs a warning that names this session's datasource. Any thread may call this method. */
     void warn(Problem problem);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.idempotent.internal.protocol.store.TooManyKeysException;
 import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
@@ -62,12 +63,14 @@ final class PostgresLockBudget {
             // Forget the size of the lock table, so that a retry reads it again. An operator may have raised it by
             // then.
             known = null;
-            throw session.rejection(new Problem(
+            Problem full = new Problem(
                     Message.LOCK_TABLE_FULL,
                     "idempotent.datasource",
                     "One transaction may hold " + table.perTransaction() + " and one node " + table.perNode()
                             + " new keys, or PostgreSQL's lock table could overflow. Raise max_locks_per_transaction,"
-                            + " run fewer batches at once, or commit in pieces"));
+                            + " run fewer batches at once, or commit in pieces");
+            session.warnEveryMinute(full);
+            throw new TooManyKeysException(full.text());
         }
     }
 
