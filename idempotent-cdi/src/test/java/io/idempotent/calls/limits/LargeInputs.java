@@ -20,18 +20,21 @@ import jakarta.json.JsonValue;
 import io.idempotent.CallResult;
 import io.idempotent.CallResult.Status;
 import io.idempotent.Idempotency;
+import io.idempotent.IdempotencyException;
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.KeyInvalidException;
 import io.idempotent.KeyReusedException;
-import io.idempotent.ResultNotStorableException;
+import io.idempotent.Refusal;
 import io.idempotent.testing.Allocations;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.TestDatabase;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** The checks that {@link SmallHeapTest} runs. Each has inputs whose copies would not fit its heap. */
@@ -40,24 +43,24 @@ public enum LargeInputs {
         @Override
         void check(Application application) {
             Idempotency idempotency = application.bean(Idempotency.class);
-            assertRejected(idempotency, new TypeLiteral<byte[]>() {}, new byte[60 * MB]);
-            assertRejected(idempotency, new TypeLiteral<String>() {}, "x".repeat(60 * MB));
-            assertRejected(idempotency, new TypeLiteral<Upload>() {}, new Upload("a", new byte[60 * MB]));
-            assertRejected(idempotency, new TypeLiteral<Upload>() {}, new Upload("x".repeat(60 * MB), new byte[1]));
-            assertRejected(
+            assertOmitted(idempotency, new TypeLiteral<byte[]>() {}, new byte[60 * MB]);
+            assertOmitted(idempotency, new TypeLiteral<String>() {}, "x".repeat(60 * MB));
+            assertOmitted(idempotency, new TypeLiteral<Upload>() {}, new Upload("a", new byte[60 * MB]));
+            assertOmitted(idempotency, new TypeLiteral<Upload>() {}, new Upload("x".repeat(60 * MB), new byte[1]));
+            assertOmitted(
                     idempotency,
                     new TypeLiteral<Optional<Upload>>() {},
                     Optional.of(new Upload("a", new byte[60 * MB])));
-            assertRejected(idempotency, new TypeLiteral<Optional<String>>() {}, Optional.of("x".repeat(60 * MB)));
-            assertRejected(idempotency, new TypeLiteral<List<byte[]>>() {}, List.of(new byte[60 * MB]));
-            assertRejected(idempotency, new TypeLiteral<Map<String, Object>>() {}, Map.of("file", new byte[60 * MB]));
-            assertRejected(idempotency, new TypeLiteral<Reply>() {}, new Upload("a", new byte[60 * MB]));
-            assertRejected(idempotency, new TypeLiteral<Reply>() {}, new Upload("x".repeat(60 * MB), new byte[1]));
-            assertRejected(idempotency, new TypeLiteral<long[]>() {}, new long[8 * MB]);
-            assertRejected(idempotency, new TypeLiteral<List<Line>>() {}, lines(3 * MB, Map.of()));
-            assertRejected(idempotency, new TypeLiteral<List<String>>() {}, Collections.nCopies(60 * MB, "x"));
-            assertRejected(idempotency, new TypeLiteral<JsonValue>() {}, Json.createValue("x".repeat(60 * MB)));
-            assertRejected(
+            assertOmitted(idempotency, new TypeLiteral<Optional<String>>() {}, Optional.of("x".repeat(60 * MB)));
+            assertOmitted(idempotency, new TypeLiteral<List<byte[]>>() {}, List.of(new byte[60 * MB]));
+            assertOmitted(idempotency, new TypeLiteral<Map<String, Object>>() {}, Map.of("file", new byte[60 * MB]));
+            assertOmitted(idempotency, new TypeLiteral<Reply>() {}, new Upload("a", new byte[60 * MB]));
+            assertOmitted(idempotency, new TypeLiteral<Reply>() {}, new Upload("x".repeat(60 * MB), new byte[1]));
+            assertOmitted(idempotency, new TypeLiteral<long[]>() {}, new long[8 * MB]);
+            assertOmitted(idempotency, new TypeLiteral<List<Line>>() {}, lines(3 * MB, Map.of()));
+            assertOmitted(idempotency, new TypeLiteral<List<String>>() {}, Collections.nCopies(60 * MB, "x"));
+            assertOmitted(idempotency, new TypeLiteral<JsonValue>() {}, Json.createValue("x".repeat(60 * MB)));
+            assertOmitted(
                     idempotency,
                     new TypeLiteral<JsonValue>() {},
                     Json.createArrayBuilder().add("x".repeat(60 * MB)).build());
@@ -179,18 +182,21 @@ public enum LargeInputs {
         System.exit(0);
     }
 
-    /** The default limit is 1 MiB. Rejecting a result may allocate a small multiple of that, in several tries. */
-    private static <T> void assertRejected(Idempotency idempotency, TypeLiteral<T> type, T result) {
+    /** The default limit is 1 MiB. Omitting a result may allocate a small multiple of that, in several tries. */
+    private static <T> void assertOmitted(Idempotency idempotency, TypeLiteral<T> type, T result) {
         IdempotentOperation<T> export = idempotency
                 .operation("export-" + OPERATIONS.incrementAndGet(), type)
                 .build();
 
-        long allocated =
-                Allocations.of(() -> assertThatThrownBy(() -> export.key("a").call(() -> result))
-                        .as(type.getType().getTypeName())
-                        .isInstanceOf(ResultNotStorableException.class)
-                        .hasMessageContaining("idempotent.max-result"));
+        AtomicInteger keys = new AtomicInteger();
+        long allocated = Allocations.of(
+                () -> assertThatCode(() -> export.key(keys.incrementAndGet()).call(() -> result))
+                        .doesNotThrowAnyException());
 
+        assertThatExceptionOfType(IdempotencyException.class)
+                .as(type.getType().getTypeName())
+                .isThrownBy(() -> export.key(1).call(() -> result))
+                .matches(rejection -> rejection.refusal() == Refusal.ANSWER_GONE);
         // Each of many small values leaves some garbage, so only the size of the heap bounds such a result.
         if (!(result instanceof long[] || (result instanceof List<?> list && list.size() > 1))) {
             assertThat(allocated).as(type.getType().getTypeName()).isLessThan(20L * MB);

@@ -464,12 +464,13 @@ abstract class IdempotentCallsContract {
     }
 
     @Test
-    void resultThatIsTooLarge_failsBeforeAnythingCommits() throws Exception {
+    void resultThatIsTooLarge_commits_andItsRetryGetsAnswerGone() throws Exception {
         String order = anyOrder();
-        assertThatExceptionOfType(ResultNotStorableException.class).isThrownBy(() -> desk.text(order, 20_000));
-        assertThat(rows(order)).isZero();
+        assertThat(desk.text(order, 20_000)).hasSize(20_000);
 
-        assertThat(desk.text(order, 2)).isEqualTo("xx");
+        assertThatExceptionOfType(IdempotencyException.class)
+                .isThrownBy(() -> desk.text(order, 20_000))
+                .matches(rejection -> rejection.refusal() == Refusal.ANSWER_GONE);
         assertThat(rows(order)).isEqualTo(1);
     }
 

@@ -201,10 +201,8 @@ class CommitPointTest {
 
     @Test
     void resultThatCannotBeStored_rollsBackAndThrows() {
-        for (String unstorable : List.of(TextCodec.UNWRITABLE, "x".repeat(StagedApplication.MAX_RESULT + 1))) {
-            assertThatExceptionOfType(ResultNotStorableException.class).isThrownBy(() -> run(() -> unstorable));
-            assertRolledBack();
-        }
+        assertThatExceptionOfType(ResultNotStorableException.class).isThrownBy(() -> run(() -> TextCodec.UNWRITABLE));
+        assertRolledBack();
         assertThat(store.completions).isEmpty();
     }
 

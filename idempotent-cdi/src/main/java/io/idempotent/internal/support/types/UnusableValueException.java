@@ -20,6 +20,15 @@ public sealed class UnusableValueException extends RuntimeException {
         return path.isEmpty() ? why : "has a value in the field '" + path + "' that " + why;
     }
 
+    /** A result has more bytes than are stored, and may have no other fault. */
+    public static final class TooLarge extends UnusableValueException {
+        private static final long serialVersionUID = 1L;
+
+        public TooLarge(int limit) {
+            super("it has more bytes than idempotent.max-result allows (" + limit + "), which you can raise");
+        }
+    }
+
     /** No value of the class is usable, so the program is at fault, and not its input. */
     public static final class OfClass extends UnusableValueException {
         private static final long serialVersionUID = 1L;

@@ -4,7 +4,7 @@ package io.idempotent.internal.value.result;
 
 import java.io.Writer;
 
-import io.idempotent.internal.support.types.UnusableValueException;
+import io.idempotent.internal.support.types.UnusableValueException.TooLarge;
 
 /**
  * Collects the serialized text of a result, and throws an exception as soon as the text exceeds the size limit. Only
@@ -22,11 +22,6 @@ final class BoundedText extends Writer {
         this.limit = limit;
     }
 
-    static UnusableValueException tooLarge(int limit) {
-        return new UnusableValueException(
-                "it has more bytes than idempotent.max-result allows (" + limit + "), which you can raise");
-    }
-
     BoundedText add(String more) {
         requireRoom(more.length());
         text.append(more);
@@ -42,7 +37,7 @@ final class BoundedText extends Writer {
     /** Throws unless this many more characters fit. */
     void requireRoom(long length) {
         if (length > limit - text.length()) {
-            throw tooLarge(limit);
+            throw new TooLarge(limit);
         }
     }
 
