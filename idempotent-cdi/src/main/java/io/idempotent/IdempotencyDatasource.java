@@ -15,7 +15,7 @@ import java.lang.annotation.Target;
  *
  * <pre>{@code
  * @Transactional
- * @Idempotent(name = "lend", key = "#{loan.id}")
+ * @Idempotent(name = "lend", key = "#{loan.id}", payload = "#{loan}")
  * @IdempotencyDatasource("java:app/jdbc/loans")
  * public void lend(Loan loan) { ... }
  * }</pre>

@@ -57,7 +57,11 @@ class MigrationTest extends WithSimulatedProvider {
         Ledger ledger;
 
         @Transactional
-        @Idempotent(name = "old-book", key = "#{charge.id}", retention = "P30D")
+        @Idempotent(
+                name = "old-book",
+                key = "#{charge.id}",
+                payload = {},
+                retention = "P30D")
         void bookIfPaid(Charge charge) {
             if (charge.status() == Status.PAID) {
                 write(charge);
@@ -65,7 +69,11 @@ class MigrationTest extends WithSimulatedProvider {
         }
 
         @Transactional
-        @Idempotent(name = "book-or-release", key = "#{charge.id}", retention = "P3650D")
+        @Idempotent(
+                name = "book-or-release",
+                key = "#{charge.id}",
+                payload = {},
+                retention = "P3650D")
         void bookOrRelease(Charge charge) {
             if (charge.status() != Status.PAID) {
                 context.markNotDone();
@@ -75,7 +83,11 @@ class MigrationTest extends WithSimulatedProvider {
         }
 
         @Transactional
-        @Idempotent(name = "new-book", key = "#{charge.id}", retention = "P3650D")
+        @Idempotent(
+                name = "new-book",
+                key = "#{charge.id}",
+                payload = {},
+                retention = "P3650D")
         void bookUnlessInLedger(Charge charge) {
             if (!hasPayment(charge)) {
                 write(charge);

@@ -105,7 +105,11 @@ class MistakesTest {
         static class Wrong extends Bookkeeper {
             @Override
             @Transactional
-            @Idempotent(name = "book-charge", key = "#{charge.id}", retention = "P3650D")
+            @Idempotent(
+                    name = "book-charge",
+                    key = "#{charge.id}",
+                    payload = {},
+                    retention = "P3650D")
             public void book(Charge charge) {
                 super.book(charge);
             }
@@ -133,7 +137,11 @@ class MistakesTest {
         static class Wrong extends Ledger {
             @Override
             @Transactional
-            @Idempotent(name = "book-refund", key = "#{refund.number}", retention = "P3650D")
+            @Idempotent(
+                    name = "book-refund",
+                    key = "#{refund.number}",
+                    payload = {},
+                    retention = "P3650D")
             public void addRefund(Refund refund) {
                 super.addRefund(refund);
             }
@@ -208,7 +216,11 @@ class MistakesTest {
         static class Wrong extends Ledger {
             @Override
             @Transactional
-            @Idempotent(name = "book-payment", key = "#{charge.order}", retention = "P3650D")
+            @Idempotent(
+                    name = "book-payment",
+                    key = "#{charge.order}",
+                    payload = {},
+                    retention = "P3650D")
             public void addPayment(Charge charge) {
                 super.addPayment(charge);
             }

@@ -13,7 +13,7 @@ import io.idempotent.Idempotent;
  * Imports each line of a file once, however often the job runs.
  *
  * <p>Each line has its own transaction, so a bad line does not undo the good ones. A second import of the corrected
- * file adds only the line that was skipped.
+ * file adds only the line that was skipped. The file and the id alone identify a line, so the payload is empty.
  */
 @ApplicationScoped
 public class LineImport {
@@ -25,7 +25,8 @@ public class LineImport {
     @Transactional(value = TxType.REQUIRES_NEW, rollbackOn = Exception.class)
     @Idempotent(
             name = "import-line",
-            key = {"#{line.file}", "#{line.id}"})
+            key = {"#{line.file}", "#{line.id}"},
+            payload = {})
     public void importLine(Line line) throws BadLineException {
         store(line);
     }
@@ -34,7 +35,8 @@ public class LineImport {
     @Transactional(rollbackOn = Exception.class)
     @Idempotent(
             name = "import-harmed",
-            key = {"#{line.file}", "#{line.id}"})
+            key = {"#{line.file}", "#{line.id}"},
+            payload = {})
     public void harmed(Line line) throws BadLineException {
         store(line);
     }

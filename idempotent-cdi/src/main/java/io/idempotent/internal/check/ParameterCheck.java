@@ -4,7 +4,6 @@ package io.idempotent.internal.check;
 
 import java.lang.reflect.Parameter;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.WhenSucceeded;
@@ -16,8 +15,9 @@ import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.value.key.ContentParts;
 import io.idempotent.internal.value.key.KeyTemplate;
+import io.idempotent.internal.value.key.UnreadValues;
 
-/** Reports a method whose replay would look like a success, although it ignores one of the call's arguments. */
+/** Reports a method whose replay would look like a success, although it ignores a value of the call's arguments. */
 final class ParameterCheck {
     private static final String GENERATED_VALUE = "jakarta.persistence.GeneratedValue";
 
@@ -27,41 +27,31 @@ final class ParameterCheck {
         if (definition.hasPeriod() || definition.whenSucceeded() != WhenSucceeded.REPLAY) {
             return;
         }
-        List<Integer> outsideKey = MethodParameters.withData(method).stream()
-                .filter(index -> !keys.keyReads(index))
-                .toList();
-        // A content key has a check and a remedy of its own.
-        if (!definition.isPayloadDeclared() && !definition.takesCallersKey() && new ContentParts(keys).isEmpty()) {
-            requirePayload(method, outsideKey, check);
+        if (!definition.isPayloadDeclared() && !definition.takesCallersKey()) {
+            requirePayload(method, keys, check);
         }
         if (method.result() == void.class && !method.servesRequests()) {
             warnOfGeneratedIds(method, keys, check);
         }
     }
 
-    private static void requirePayload(BeanMethod method, List<Integer> unread, ProblemReport check) {
+    /** The message has no list to paste, because only the application knows which values a true retry can change. */
+    private static void requirePayload(BeanMethod method, KeyTemplate keys, ProblemReport check) {
         Parameter[] parameters = method.method().getParameters();
-        String expressions = unread.stream()
-                .map(index -> "\"#{" + parameters[index].getName() + "}\"")
-                .collect(Collectors.joining(", "));
-        boolean hasNames = Stream.of(parameters).allMatch(Parameter::isNamePresent);
-        String comparing = hasNames
-                ? "Add payload = " + (unread.size() == 1 ? expressions : "{" + expressions + "}")
-                : "Compile with -parameters, and list the values in 'payload'";
-        List<Integer> opaque = unread.stream()
-                .filter(index -> !ContentParts.isComparable(parameters[index].getParameterizedType()))
+        // A parameter that a content key leaves out has a check and a remedy of its own.
+        boolean isContentKey = !new ContentParts(keys).isEmpty();
+        List<String> unread = MethodParameters.withData(method).stream()
+                .filter(index -> !isContentKey || keys.keyReads(index))
+                .flatMap(index -> UnreadValues.of(keys, index, parameters[index], method.beanClass()))
                 .toList();
-        if (!opaque.isEmpty()) {
-            comparing = "A payload cannot read " + MethodParameters.describe(method, opaque)
-                    + " as a whole, so pass the content as a byte[] or a string, and list the values in 'payload'";
-        }
         check.rejectIf(
                 !unread.isEmpty(),
                 Message.PARAMETER_IGNORED,
-                "a call with a known key and another " + MethodParameters.describe(method, unread)
-                        + " would count as a duplicate, and its work would be lost. " + comparing
-                        + " to reject such a call, or payload = {} if the key alone identifies the work."
-                        + " Existing records stay valid in both cases");
+                "the key does not read " + String.join(", ", unread)
+                        + ". A call with a known key and other values would count as a duplicate, and its work would be"
+                        + " lost. To reject such a call, list the values that define the work in 'payload'. A time or a"
+                        + " signature does not belong there, because a true retry changes it. Write payload = {} if"
+                        + " the key alone identifies the work. Existing records stay valid in both cases");
     }
 
     /**

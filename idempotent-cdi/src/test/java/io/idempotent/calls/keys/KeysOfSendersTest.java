@@ -55,31 +55,41 @@ public class KeysOfSendersTest {
     @ApplicationScoped
     static class Receiver {
         @Transactional
-        @Idempotent(key = "#{text(event.data.id)}")
+        @Idempotent(
+                key = "#{text(event.data.id)}",
+                payload = {})
         void json(JsonObject event) {
             RUNS.incrementAndGet();
         }
 
         @Transactional
-        @Idempotent(key = "#{event.id}")
+        @Idempotent(
+                key = "#{event.id}",
+                payload = {})
         void map(Map<String, Object> event) {
             RUNS.incrementAndGet();
         }
 
         @Transactional
-        @Idempotent(key = "#{event.eventId}")
+        @Idempotent(
+                key = "#{event.eventId}",
+                payload = {})
         void numbered(Numbered event) {
             RUNS.incrementAndGet();
         }
 
         @Transactional
-        @Idempotent(key = {"#{item.account}", "#{item.reference}", "#{item.code}", "#{item.success}"})
+        @Idempotent(
+                key = {"#{item.account}", "#{item.reference}", "#{item.code}", "#{item.success}"},
+                payload = {})
         void item(Item item) {
             RUNS.incrementAndGet();
         }
 
         @Transactional
-        @Idempotent(key = {"#{item.reference}", "#{item.code}", "#{optional(item.original)}"})
+        @Idempotent(
+                key = {"#{item.reference}", "#{item.code}", "#{optional(item.original)}"},
+                payload = {})
         void itemWithItsOriginal(Item item) {
             RUNS.incrementAndGet();
         }

@@ -33,11 +33,6 @@ public record ContentParts(KeyTemplate keys) {
         return SupportedTypes.isContext(type);
     }
 
-    /** Returns whether a payload can name a parameter of this type as a whole, which is not so for a stream. */
-    public static boolean isComparable(Type type) {
-        return SupportedTypes.doubtful(type).isEmpty();
-    }
-
     /** Warns at deployment of what the declared types show. */
     public void checkTypes(BiConsumer<Message, String> warnings) {
         findDeclaredServerState().ifPresent(type -> warn(type, warnings));
@@ -71,7 +66,7 @@ public record ContentParts(KeyTemplate keys) {
                 || (!keys.isRequestBody(part) && IS_ENTITY.get(type));
     }
 
-    private static boolean isEntity(Class<?> type) {
+    static boolean isEntity(Class<?> type) {
         return DeclaredTypes.superclasses(type).stream()
                 .flatMap(each -> Stream.of(each.getAnnotations()))
                 .anyMatch(mark -> mark.annotationType().getName().equals("jakarta.persistence.Entity"));

@@ -11,13 +11,14 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.idempotent.internal.server.jpa.Weaving;
 import io.idempotent.internal.support.types.DeclaredTypes;
@@ -41,6 +42,9 @@ final class Properties {
      * in all entities that are not persisted yet, so it cannot tell those entities apart.
      */
     private final Set<String> generated = new HashSet<>();
+
+    /** The names of the properties that make up an entity's id. */
+    private final Set<String> ids = new LinkedHashSet<>();
 
     private Properties(Class<?> type) {
         RecordComponent[] record = type.isRecord() ? type.getRecordComponents() : new RecordComponent[0];
@@ -69,15 +73,8 @@ final class Properties {
         methods.stream()
                 .filter(method -> isFluent(method) || (type.isInterface() && isInterfaceAccessor(method)))
                 .forEach(method -> add(method.getName(), method));
-        types.stream()
-                .flatMap(each -> DeclaredTypes.fields(each).stream())
-                .filter(Properties::isGenerated)
-                .forEach(field -> generated.add(field.getName()));
-        readers.forEach((name, reader) -> {
-            if (isGenerated((AnnotatedElement) reader)) {
-                generated.add(name);
-            }
-        });
+        generated.addAll(annotatedWith(Set.of("GeneratedValue"), types));
+        ids.addAll(annotatedWith(Set.of("Id", "EmbeddedId", "GeneratedValue"), types));
     }
 
     /** JavaBeans calls the property of {@code getXId()} "XId". This also accepts its field's name, such as "xId". */
@@ -90,13 +87,19 @@ final class Properties {
     }
 
     /**
-     * Returns whether a member is annotated with {@code @GeneratedValue}. The annotation's name is compared, because
-     * Jakarta Persistence is optional.
+     * Returns the properties whose field or getter has one of these annotations. Names are compared, because Jakarta
+     * Persistence is optional.
      */
-    private static boolean isGenerated(AnnotatedElement member) {
-        return Arrays.stream(member.getAnnotations())
-                .anyMatch(annotation ->
-                        annotation.annotationType().getSimpleName().equals("GeneratedValue"));
+    private List<String> annotatedWith(Set<String> annotations, Set<Class<?>> types) {
+        Stream<Map.Entry<String, Member>> fields = types.stream()
+                .flatMap(each -> DeclaredTypes.fields(each).stream())
+                .map(field -> Map.entry(field.getName(), field));
+        return Stream.concat(fields, readers.entrySet().stream())
+                .filter(property -> Stream.of(((AnnotatedElement) property.getValue()).getAnnotations())
+                        .anyMatch(mark ->
+                                annotations.contains(mark.annotationType().getSimpleName())))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /**
@@ -162,6 +165,10 @@ final class Properties {
 
     Set<String> names() {
         return readers.keySet();
+    }
+
+    Set<String> ids() {
+        return ids;
     }
 
     boolean isGenerated(String name) {

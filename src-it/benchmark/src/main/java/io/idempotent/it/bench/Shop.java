@@ -21,12 +21,22 @@ public class Shop {
     /** A hundred bytes as JSON. */
     public record Receipt(String note, String order) {}
 
-    @Idempotent(name = "order", key = "#{order.id}", durability = Durability.VOLATILE, retention = "PT1H")
+    @Idempotent(
+            name = "order",
+            key = "#{order.id}",
+            payload = {},
+            durability = Durability.VOLATILE,
+            retention = "PT1H")
     public Receipt order(Order order) {
         return receipt();
     }
 
-    @Idempotent(name = "nothing", key = "#{order.id}", durability = Durability.VOLATILE, retention = "PT1H")
+    @Idempotent(
+            name = "nothing",
+            key = "#{order.id}",
+            payload = {},
+            durability = Durability.VOLATILE,
+            retention = "PT1H")
     public void nothing(Order order) {
         business.nothing();
     }

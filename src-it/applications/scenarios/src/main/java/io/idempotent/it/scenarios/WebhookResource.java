@@ -60,7 +60,11 @@ public class WebhookResource {
     @Path("form")
     @Consumes("application/x-www-form-urlencoded")
     @Transactional(rollbackOn = Exception.class)
-    @Idempotent(name = "webhook-form", key = "#{form.effect[0]}", anonymous = AnonymousAccess.ALLOW)
+    @Idempotent(
+            name = "webhook-form",
+            key = "#{form.effect[0]}",
+            payload = {},
+            anonymous = AnonymousAccess.ALLOW)
     public Response form(MultivaluedMap<String, String> form) throws CheckedFailure {
         return booked(form.getFirst("effect"));
     }

@@ -80,7 +80,10 @@ public class Bookings {
     }
 
     @Transactional
-    @Idempotent(name = "receive", key = "#{slip.key}")
+    @Idempotent(
+            name = "receive",
+            key = "#{slip.key}",
+            payload = {})
     public String receive(Slip slip) {
         return restock(slip);
     }

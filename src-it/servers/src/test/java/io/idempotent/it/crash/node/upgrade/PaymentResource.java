@@ -111,7 +111,10 @@ public class PaymentResource {
     @Path("audited")
     @Audit.Audited
     @Transactional(rollbackOn = Exception.class)
-    @Idempotent(name = "audited", key = "#{payment.id}")
+    @Idempotent(
+            name = "audited",
+            key = "#{payment.id}",
+            payload = {})
     public Receipt audited(Payment payment) throws SQLException {
         return payments.book(payment);
     }
