@@ -4,8 +4,10 @@ package io.idempotent.spi;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 import io.idempotent.Recovery;
 
@@ -29,6 +31,8 @@ import io.idempotent.Recovery;
  *     null components; {@link Fingerprint#NONE} for a call without a payload. For an HTTP request, it is the hash of
  *     the values in a large body, or in JSON with a byte order mark. It is empty if only equal fingerprints match, as
  *     for other HTTP requests. A store may ignore it, or use it through {@link #secondFingerprint} and {@link #matches}
+ * @param alternatives further hashes of this call, with which its first try may have been stored. A store never saves
+ *     them. It may ignore them, or use them through {@link #matches}
  */
 public record Reservation(
         Digest digest,
@@ -40,7 +44,46 @@ public record Reservation(
         Recovery recovery,
         Optional<Instant> usableUntil,
         boolean commitsAsync,
-        Optional<Fingerprint> fingerprintByName) {
+        Optional<Fingerprint> fingerprintByName,
+        List<Fingerprint> alternatives) {
+    /**
+     * Creates a reservation without {@link #alternatives}.
+     *
+     * @param digest identifies the record
+     * @param fingerprint the hash of the call's payload or request, which must be equal in every retry
+     * @param owner the id of the attempt
+     * @param lease how long the key stays locked without renewal, positive
+     * @param retention how long a finished record is retained, positive
+     * @param origin where the call comes from, for operators
+     * @param recovery what happens when the lease expires
+     * @param usableUntil the deadline for reserving the key
+     * @param commitsAsync whether a database may reply before the reservation is on its disk
+     * @param fingerprintByName a second hash of the payload
+     */
+    public Reservation(
+            Digest digest,
+            Fingerprint fingerprint,
+            Owner owner,
+            Duration lease,
+            Duration retention,
+            Origin origin,
+            Recovery recovery,
+            Optional<Instant> usableUntil,
+            boolean commitsAsync,
+            Optional<Fingerprint> fingerprintByName) {
+        this(
+                digest,
+                fingerprint,
+                owner,
+                lease,
+                retention,
+                origin,
+                recovery,
+                usableUntil,
+                commitsAsync,
+                fingerprintByName,
+                List.of());
+    }
 
     /**
      * Creates a reservation that matches only records with an equal fingerprint.
@@ -174,22 +217,39 @@ public record Reservation(
     /**
      * Returns whether this call is a retry of the call that wrote a record. That is true if their fingerprints are
      * equal. If this call has a {@link #fingerprintByName}, it is also true if either call has no payload, or if the
-     * payloads' components are equal by name.
+     * payloads' components are equal by name. Each of the {@link #alternatives} may take the place of either fingerprint.
      *
      * @param stored the record's fingerprint
      * @param storedSecond the {@link #secondFingerprint} that was saved with the record, if any
      * @return false if the key is reused for a different call
      */
     public boolean matches(Fingerprint stored, Optional<Fingerprint> storedSecond) {
-        if (stored.equals(fingerprint)) {
+        if (hasFingerprint(stored)) {
             return true;
         }
-        if (fingerprintByName.isEmpty()) {
-            return false;
-        }
-        return stored.equals(Fingerprint.NONE)
-                || fingerprint.equals(Fingerprint.NONE)
-                || (storedSecond.isPresent() && storedSecond.equals(secondFingerprintBeside(stored)));
+        boolean lacksPayload = stored.equals(Fingerprint.NONE) || hasFingerprint(Fingerprint.NONE);
+        return (fingerprintByName.isPresent() && lacksPayload)
+                || storedSecond
+                        .filter(matchingSecondFingerprints(stored)::contains)
+                        .isPresent();
+    }
+
+    /**
+     * Returns each second fingerprint with which a record {@link #matches} this call. It serves a store that can look
+     * such a value up, but cannot read it.
+     *
+     * @param stored the record's fingerprint
+     * @return the values
+     */
+    public List<Fingerprint> matchingSecondFingerprints(Fingerprint stored) {
+        return Stream.concat(fingerprintByName.stream(), alternatives.stream())
+                .filter(hash -> !hash.equals(Fingerprint.NONE))
+                .map(hash -> xor(hash.value(), stored.value()))
+                .toList();
+    }
+
+    private boolean hasFingerprint(Fingerprint hash) {
+        return fingerprint.equals(hash) || alternatives.contains(hash);
     }
 
     private static Fingerprint xor(Bytes one, Bytes other) {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.protocol.store.KeyText;
 import io.idempotent.internal.store.sql.Row;
 import io.idempotent.internal.store.sql.SqlDatabase;
 import io.idempotent.internal.store.sql.statement.Parameters;
@@ -23,8 +24,9 @@ record RecordTables(SqlDatabase database) {
     void forget(String operation, String key) {
         update(
                 Parameters.of("operation", Row.text(operation, Row.OPERATION_LENGTH))
-                        .and("key", Row.text(key, Row.KEY_LENGTH)),
-                "DELETE FROM {reservation} WHERE operation = :operation AND key_text = :key");
+                        .and("key", Row.text(key, Row.KEY_LENGTH))
+                        .and("hashed", Row.text(KeyText.hashed(key), Row.KEY_LENGTH)),
+                "DELETE FROM {reservation} WHERE operation = :operation AND key_text IN (:key, :hashed)");
     }
 
     /** A database's clock cannot be set, so the records move into the past. */

@@ -3,12 +3,14 @@
 package io.idempotent.testkit;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 
 import jakarta.enterprise.inject.spi.CDI;
 
 import io.idempotent.internal.cdi.IdempotencyRuntime;
 import io.idempotent.internal.cdi.runtime.DeployedStores;
+import io.idempotent.internal.protocol.store.KeyText;
 import io.idempotent.internal.store.memory.MemoryStore;
 import io.idempotent.internal.support.settings.Configuration;
 import io.idempotent.internal.support.settings.SettingsReader;
@@ -41,8 +43,8 @@ public final class TestRecords {
         String text = KeyTemplate.ofValues(operation, KeyCompiler.searched(key), new Object[0])
                 .text();
         change(
-                memory -> memory.forget(origin ->
-                        origin.operation().equals(operation) && origin.key().equals(text)),
+                memory -> memory.forget(origin -> origin.operation().equals(operation)
+                        && List.of(text, KeyText.hashed(text)).contains(origin.key())),
                 tables -> tables.forget(operation, text));
     }
 

@@ -35,7 +35,7 @@ class WrittenBodyFingerprintsTest {
         importsThen = imports(GoldenFiles.read(DIRECTORY.resolve("rows.jsonl")));
         Optional<String> database = Store.H2.newDatabase();
         try (RedisProcess redis = RedisProcess.started();
-                GoldenServer server = Store.H2.start(RELEASE, database, redis)) {
+                GoldenServer server = Store.H2.start(RELEASE, database, redis, WrittenFormatsTest.READABLE)) {
             for (JsonObject exchange : GoldenFiles.read(DIRECTORY.resolve("first-requests.jsonl"))) {
                 Request request = Request.of(exchange.getJsonObject("request"));
                 if (request.path().startsWith("imports/")) {

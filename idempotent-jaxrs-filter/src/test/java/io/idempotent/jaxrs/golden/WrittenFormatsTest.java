@@ -31,6 +31,9 @@ class WrittenFormatsTest {
     private static final Path DIRECTORY = Store.H2.directory(LAST_RELEASE);
     private static final String SECRET = "idempotent:secret";
 
+    /** Without this setting, a header key or token encrypts its record, which the last release does not read. */
+    static final Map<String, String> READABLE = Map.of("idempotent.records.show-keys", "true");
+
     /** The results of these operations contain the time of the call. */
     private static final List<String> WITH_TIME = List.of("clock", "calendar-job", "interval-job");
 
@@ -64,7 +67,7 @@ class WrittenFormatsTest {
         rowsThen = GoldenFiles.read(DIRECTORY.resolve("rows.jsonl"));
         Optional<String> database = Store.H2.newDatabase();
         try (RedisProcess redis = RedisProcess.started();
-                GoldenServer server = Store.H2.start(LAST_RELEASE, database, redis)) {
+                GoldenServer server = Store.H2.start(LAST_RELEASE, database, redis, READABLE)) {
             Rows.restore(
                     database.orElseThrow(),
                     rowsThen.stream()

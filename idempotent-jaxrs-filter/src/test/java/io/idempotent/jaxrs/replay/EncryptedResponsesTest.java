@@ -70,6 +70,9 @@ class EncryptedResponsesTest {
                     redis.address(),
                     "idempotent.encryption.keys",
                     by.equals("setting") ? "a:" + "A".repeat(44) : "none",
+                    // Otherwise the header key would encrypt its record.
+                    "idempotent.records.show-keys",
+                    "true",
                     "results.key",
                     "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=");
             try (RunningServer server = RunningServer.with(settings, Types.class, Deliveries.class, TestLogin.class)) {

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
+import io.idempotent.internal.protocol.store.KeyText;
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.jaxrs.internal.replay.StoredResponse;
 import io.idempotent.spi.Bytes;
@@ -73,7 +74,11 @@ class TamperedRecordTest extends AbstractHttpTest {
                 .put(RESPONSE)
                 .put(content)
                 .array();
-        database().execute("UPDATE idempotency_reservation SET result = ? WHERE key_text = ?", outcome, key);
+        database()
+                .execute(
+                        "UPDATE idempotency_reservation SET result = ? WHERE key_text = ?",
+                        outcome,
+                        KeyText.hashed(key));
         redis.command("FLUSHALL");
         HttpResponse<byte[]> answer = send(post(ann("desk/status/200", key), "text/plain", "x"));
 

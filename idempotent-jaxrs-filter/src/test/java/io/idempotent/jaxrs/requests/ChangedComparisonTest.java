@@ -3,6 +3,11 @@
 package io.idempotent.jaxrs.requests;
 
 import java.net.http.HttpResponse;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Map;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -14,11 +19,15 @@ import jakarta.ws.rs.Produces;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
+import io.idempotent.internal.value.outcome.KeySecret;
 import io.idempotent.jaxrs.RequestComparison;
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.jaxrs.fixtures.Database;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.jaxrs.fixtures.TestLogin;
+import io.idempotent.spi.Bytes;
+import io.idempotent.spi.Digest;
+import io.idempotent.spi.Fingerprint;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -84,7 +93,10 @@ class ChangedComparisonTest {
     @BeforeAll
     static void start() throws Exception {
         redis = RedisProcess.started();
-        server = RunningServer.with(RunningServer.tieredSettings(redis), Versions.class, TestLogin.class);
+        server = RunningServer.with(
+                RunningServer.tieredSettings(redis, Map.of("idempotent.records.show-keys", "true")),
+                Versions.class,
+                TestLogin.class);
     }
 
     @AfterAll
@@ -112,7 +124,40 @@ class ChangedComparisonTest {
                 + " fingerprint_by_name FROM idempotency_reservation WHERE operation NOT LIKE '%Current%')");
         assertThat(database.number("SELECT COUNT(*) FROM idempotency_reservation"))
                 .isEqualTo(2);
+        keyFingerprints(database, key);
         redis.command("FLUSHALL");
+    }
+
+    /** Keyed fingerprints cannot be copied to another record, so the server writes plain ones, and this keys them. */
+    private static void keyFingerprints(Database database, String key) throws SQLException {
+        try (Connection connection = database.source().getConnection();
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(
+                        "SELECT digest, fingerprint, fingerprint_by_name FROM idempotency_reservation")) {
+            while (rows.next()) {
+                KeySecret secret = new KeySecret(new Digest(Bytes.of(rows.getBytes(1))), key);
+                byte[] plain = rows.getBytes(2);
+                byte[] keyed = keyed(secret, plain);
+                byte[] second = rows.getBytes(3);
+                database.execute(
+                        "UPDATE idempotency_reservation SET fingerprint = ?, fingerprint_by_name = ? WHERE digest = ?",
+                        keyed,
+                        second == null ? null : xor(keyed(secret, xor(second, plain)), keyed),
+                        rows.getBytes(1));
+            }
+        }
+    }
+
+    private static byte[] keyed(KeySecret secret, byte[] plain) {
+        return secret.keyed(new Fingerprint(Bytes.of(plain))).value().toArray();
+    }
+
+    private static byte[] xor(byte[] one, byte[] other) {
+        byte[] result = one.clone();
+        for (int i = 0; i < result.length; i++) {
+            result[i] ^= other[i];
+        }
+        return result;
     }
 
     @Test

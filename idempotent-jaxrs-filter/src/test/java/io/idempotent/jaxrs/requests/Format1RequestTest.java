@@ -28,6 +28,7 @@ import jakarta.ws.rs.container.ContainerRequestFilter;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
+import io.idempotent.internal.protocol.store.KeyText;
 import io.idempotent.jaxrs.fixtures.AbstractHttpTest;
 import io.idempotent.jaxrs.fixtures.Database;
 import io.idempotent.jaxrs.fixtures.RunningServer;
@@ -126,10 +127,10 @@ class Format1RequestTest {
                     Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(hashed.toByteArray()), 16);
             server.bean(Database.class)
                     .execute(
-                            "UPDATE idempotency_reservation SET fingerprint = ?, result = ? WHERE key_text = ?",
+                            "UPDATE idempotency_reservation SET fingerprint = ?, result = ?, recovery = 'A' WHERE key_text = ?",
                             fingerprint,
                             RESPONSE,
-                            key);
+                            KeyText.hashed(key));
             redis.command("FLUSHALL");
             RUNS.set(0);
         }

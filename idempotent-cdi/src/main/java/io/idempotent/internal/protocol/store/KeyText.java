@@ -3,6 +3,9 @@
 package io.idempotent.internal.protocol.store;
 
 import java.util.Optional;
+import java.util.regex.Pattern;
+
+import io.idempotent.internal.value.outcome.KeySecret;
 
 /**
  * Defines the placeholders that a record holds instead of its key's text. A placeholder is never an empty string, which
@@ -15,10 +18,21 @@ public final class KeyText {
     /** The placeholder that is stored after an operator has erased the key's text. */
     public static final String ERASED = "(erased)";
 
+    private static final String HASHED = "(hashed) ";
+    private static final Pattern WITH_HASH = Pattern.compile(Pattern.quote(HASHED) + "[0-9a-f]{24}");
+
     private KeyText() {}
+
+    /** Returns the placeholder for a key that encrypts its record. Only somebody who has the key can search for it. */
+    public static String hashed(String key) {
+        return HASHED + KeySecret.searchHash(key);
+    }
 
     /** Returns the stored key text, or empty if the record holds a placeholder instead. */
     public static Optional<String> of(String stored) {
-        return stored.equals(NOT_STORED) || stored.equals(ERASED) ? Optional.empty() : Optional.of(stored);
+        boolean isPlaceholder = stored.equals(NOT_STORED)
+                || stored.equals(ERASED)
+                || WITH_HASH.matcher(stored).matches();
+        return isPlaceholder ? Optional.empty() : Optional.of(stored);
     }
 }

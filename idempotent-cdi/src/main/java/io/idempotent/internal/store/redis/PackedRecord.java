@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Predicate;
 
+import io.idempotent.internal.value.outcome.KeySecret;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
@@ -40,6 +41,9 @@ import io.idempotent.spi.Transition;
  * <p>If Redis is a cache in front of a database, a succeeded record is only a <em>marker</em>: it has a fixed dummy
  * fingerprint and no outcome. No call can match it, so the database decides on each duplicate.
  *
+ * <p>If Redis is the only store, a record with a {@linkplain KeySecret keyed} fingerprint has the version 3 in place of
+ * 1, and 4 in place of 2. A node of 2.0.0 then asks for a retry, instead of reporting a reused key.
+ *
  * <p>The Lua scripts depend on this layout, too. Each release reads the records of the previous one. A record with an
  * unknown format version is never overwritten or deleted. For such a record, {@code acquire} reports the store as
  * unavailable. Every other command reports {@code NOT_OWNER}, because a node of another release, and thus another
@@ -50,6 +54,8 @@ final class PackedRecord {
     private static final byte IN_PROGRESS = 1;
     private static final byte SUCCEEDED_VERSION = 2;
     private static final byte SUCCEEDED = 2;
+    private static final byte KEYED_IN_PROGRESS_VERSION = 3;
+    private static final byte KEYED_SUCCEEDED_VERSION = 4;
     private static final int OWNER_LENGTH = 16;
     private static final int OWNER_PREFIX_LENGTH = 4;
     private static final int FIXED = 2 + Fingerprint.LENGTH;
@@ -59,15 +65,25 @@ final class PackedRecord {
     private PackedRecord() {}
 
     static byte[] inProgress(Hold hold) {
-        return beginRecord(IN_PROGRESS_VERSION, IN_PROGRESS, hold.fingerprint(), OWNER_LENGTH)
+        return inProgress(
+                hold, KeySecret.isKeyed(hold.fingerprint()) ? KEYED_IN_PROGRESS_VERSION : IN_PROGRESS_VERSION);
+    }
+
+    /** A cache needs no version for a keyed fingerprint, because the database decides on each mismatch. */
+    static byte[] inProgressInCache(Hold hold) {
+        return inProgress(hold, IN_PROGRESS_VERSION);
+    }
+
+    private static byte[] inProgress(Hold hold, byte version) {
+        return beginRecord(version, IN_PROGRESS, hold.fingerprint(), OWNER_LENGTH)
                 .putLong(hold.owner().id().getMostSignificantBits())
                 .putLong(hold.owner().id().getLeastSignificantBits())
                 .array();
     }
 
     static byte[] succeeded(Hold hold, Bytes outcome) {
-        ByteBuffer head = beginRecord(
-                        SUCCEEDED_VERSION, SUCCEEDED, hold.fingerprint(), OWNER_PREFIX_LENGTH + outcome.length())
+        byte version = KeySecret.isKeyed(hold.fingerprint()) ? KEYED_SUCCEEDED_VERSION : SUCCEEDED_VERSION;
+        ByteBuffer head = beginRecord(version, SUCCEEDED, hold.fingerprint(), OWNER_PREFIX_LENGTH + outcome.length())
                 .putInt((int) (hold.owner().id().getMostSignificantBits() >>> Integer.SIZE));
         return outcome.appendTo(head).array();
     }
@@ -148,9 +164,13 @@ final class PackedRecord {
         if (record.length < FIXED) {
             return false;
         }
-        return record[0] == SUCCEEDED_VERSION
-                ? record[1] == SUCCEEDED && record.length >= FIXED + OWNER_PREFIX_LENGTH
-                : record[0] == IN_PROGRESS_VERSION && record[1] == IN_PROGRESS && record.length == FIXED + OWNER_LENGTH;
+        return switch (record[0]) {
+            case IN_PROGRESS_VERSION, KEYED_IN_PROGRESS_VERSION ->
+                record[1] == IN_PROGRESS && record.length == FIXED + OWNER_LENGTH;
+            case SUCCEEDED_VERSION, KEYED_SUCCEEDED_VERSION ->
+                record[1] == SUCCEEDED && record.length >= FIXED + OWNER_PREFIX_LENGTH;
+            default -> false;
+        };
     }
 
     /**

@@ -275,7 +275,7 @@ final class Scripts {
                 script("acquire"),
                 true,
                 List.of(name(hold.digest())),
-                List.of(PackedRecord.inProgress(hold), millis(lease)));
+                List.of(packRecordInProgress(hold), millis(lease)));
     }
 
     Step saveSecond(Digest digest, Fingerprint second, Duration time) {
@@ -294,28 +294,32 @@ final class Scripts {
         return transition(
                 "complete",
                 hold,
-                List.of(PackedRecord.inProgress(hold), packCompletedRecord(hold, outcome), millis(retention)));
+                List.of(packRecordInProgress(hold), packCompletedRecord(hold, outcome), millis(retention)));
     }
 
     Step amend(Hold hold, Bytes outcome) {
-        return transition("amend", hold, List.of(PackedRecord.inProgress(hold), packCompletedRecord(hold, outcome)));
+        return transition("amend", hold, List.of(packRecordInProgress(hold), packCompletedRecord(hold, outcome)));
     }
 
     Step release(Hold hold) {
-        return transition("release", hold, List.of(PackedRecord.inProgress(hold), packSuccessPrefix(hold)));
+        return transition("release", hold, List.of(packRecordInProgress(hold), packSuccessPrefix(hold)));
     }
 
     Step deleteSuccessOfDueJob(Hold hold) {
-        return transition("expire", hold, List.of(PackedRecord.inProgress(hold), packSuccessPrefix(hold)));
+        return transition("expire", hold, List.of(packRecordInProgress(hold), packSuccessPrefix(hold)));
     }
 
     Step evict(Hold hold) {
-        return transition("evict", hold, List.of(PackedRecord.inProgress(hold)));
+        return transition("evict", hold, List.of(packRecordInProgress(hold)));
     }
 
     /** Returns the bytes by which a script recognizes this attempt's success. They are only compared, and never written. */
     private byte[] packSuccessPrefix(Hold hold) {
         return packCompletedRecord(hold, Bytes.empty());
+    }
+
+    private byte[] packRecordInProgress(Hold hold) {
+        return identity.equals(NO_IDENTITY) ? PackedRecord.inProgress(hold) : PackedRecord.inProgressInCache(hold);
     }
 
     private byte[] packCompletedRecord(Hold hold, Bytes outcome) {
@@ -331,7 +335,7 @@ final class Scripts {
         List<byte[]> arguments = new ArrayList<>(2 * renewals.size());
         for (Renewal renewal : renewals) {
             names.add(name(renewal.hold().digest()));
-            arguments.add(PackedRecord.inProgress(renewal.hold()));
+            arguments.add(packRecordInProgress(renewal.hold()));
             arguments.add(millis(renewal.lease()));
         }
         return new Step(script("renew"), false, names, arguments);

@@ -21,6 +21,7 @@ import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
 import io.idempotent.internal.store.sql.statement.Text;
 import io.idempotent.internal.store.sql.statement.TextEncoding;
+import io.idempotent.internal.value.outcome.KeySecret;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
@@ -286,7 +287,7 @@ public record Row(
                 .and("new_owner", reservation.owner())
                 .and("fingerprint", reservation.fingerprint())
                 .and("second_fingerprint", reservation.secondFingerprint())
-                .and("recovery", reservation.recovery())
+                .and("recovery", recovery(reservation))
                 .and("of_method", new OfMethod(origin.operation()))
                 .and("lease", reservation.lease())
                 .and("retention", reservation.retention());
@@ -325,9 +326,6 @@ public record Row(
         }
         if (value instanceof Duration duration) {
             return millis(duration);
-        }
-        if (value instanceof Recovery recovery) {
-            return recovery(recovery);
         }
         return value instanceof Doubt reason ? reason(reason) : value;
     }
@@ -404,9 +402,15 @@ public record Row(
      * Returns the code for the {@code recovery} column, which says whether a call may simply run again after its lease
      * has expired. Each row stores that choice, so that another version of the application does not rerun a call whose
      * effect this version wanted to have checked first.
+     *
+     * <p>"K" means the same as "A", for a row with keyed fingerprints. A node of 2.0.0 cannot compare those, and would
+     * report a reused key. It does not know this code, and so asks for a retry instead.
      */
-    private static String recovery(Recovery recovery) {
-        return recovery == Recovery.RECONCILE ? "D" : "A";
+    private static String recovery(Reservation reservation) {
+        if (reservation.recovery() == Recovery.RECONCILE) {
+            return "D";
+        }
+        return KeySecret.isKeyed(reservation.fingerprint()) ? "K" : "A";
     }
 
     /**
@@ -417,7 +421,7 @@ public record Row(
     public static boolean reconciles(String recovery) {
         return switch (recovery) {
             case "D" -> true;
-            case "A" -> false;
+            case "A", "K" -> false;
             default -> throw new IllegalStateException("Unknown recovery of a reservation: " + recovery);
         };
     }

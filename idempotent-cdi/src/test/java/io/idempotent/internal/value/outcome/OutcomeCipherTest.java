@@ -17,6 +17,7 @@ import io.idempotent.internal.support.settings.SettingsReader;
 import io.idempotent.internal.support.settings.Warnings;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
+import io.idempotent.spi.Fingerprint;
 import io.idempotent.testing.LogBook;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -32,6 +33,7 @@ class OutcomeCipherTest {
     private static final String A = "a:" + "A".repeat(44);
     private static final String B = "b:" + "B".repeat(44);
     private static final Digest RECORD = new Digest(hex("01".repeat(32)));
+    private static final KeySecret CLIENT = new KeySecret(RECORD, "the key");
     private static final Bytes GONE = OutcomeKind.GONE.withoutContent();
     private static final Bytes PLAIN = outcome(OutcomeKind.RESULT, Bytes.empty());
 
@@ -80,6 +82,48 @@ class OutcomeCipherTest {
             assertThat(after.decrypt(RECORD, before.encrypt(RECORD, PLAIN))).isEqualTo(PLAIN);
             assertThat(before.decrypt(RECORD, after.encrypt(RECORD, PLAIN))).isEqualTo(PLAIN);
         }
+    }
+
+    /** Python computed these values from the description of the format. They must never change. */
+    @Test
+    void hashesOfAClientsKey_stayTheSame() {
+        String key = "8e03978e-40d5-43e8-bc93-6894a57f9324";
+        KeySecret secret =
+                new KeySecret(new Digest(hex("3977071dbaf37fbaa780fb19ff97cc957cf82a66f9d3969999249ca0b92de5c3")), key);
+
+        assertThat(secret.value()).isEqualTo(hex("1639a833e048e58429437f032d89c2f0e3adc9b131976ce6a51f119492cad9e7"));
+        assertThat(secret.keyed(new Fingerprint(hex("59a473a6e6a1cd58d8e4ebdff7a6929f")))
+                        .value())
+                .isEqualTo(hex("c14b455910825583ec7e8fe556696a6a"));
+        assertThat(KeySecret.searchHash(key)).isEqualTo("1fac458b08e50d5446f3eca8");
+    }
+
+    @Test
+    void outcomeUnderAClientsKey_needsThatKey_onAnyNode() {
+        Bytes stored = cipher("").encryptingWith(CLIENT).encrypt(RECORD, PLAIN);
+
+        assertThat(stored.length() - PLAIN.length()).isEqualTo(OutcomeCipher.CLIENT_OVERHEAD);
+        assertThat(cipher("").decryptingWith(CLIENT).decrypt(RECORD, stored)).isEqualTo(PLAIN);
+        assertThat(cipher(A).encryptingWith(CLIENT).decrypt(RECORD, stored)).isEqualTo(PLAIN);
+        assertThat(cipher("").encryptingWith(new KeySecret(RECORD, "other")).decrypt(RECORD, stored))
+                .isEqualTo(GONE);
+        assertThat(cipher("").decryptingWith(CLIENT).encrypt(RECORD, PLAIN)).isEqualTo(PLAIN);
+    }
+
+    @Test
+    void configuredKey_encryptsInPlaceOfAClientsKey() {
+        assertThat(cipher(A).encryptingWith(CLIENT).encrypt(RECORD, PLAIN)).isEqualTo(STORED);
+    }
+
+    @Test
+    void outcomeUnderAClientsKey_countsAsUnencrypted_becauseTheClientCanForgeIt() {
+        EncryptionKeys keys = settings(A).encryption();
+        OutcomeCipher strict = new OutcomeCipher(
+                new EncryptionKeys(keys.primary(), keys.secrets(), true), new Warnings("pay", List.of()));
+        Bytes forged = cipher("").encryptingWith(CLIENT).encrypt(RECORD, PLAIN);
+
+        assertThat(strict.encryptingWith(CLIENT).decrypt(RECORD, forged)).isEqualTo(GONE);
+        assertThat(log.warnings()).singleElement().asString().contains(EncryptionKeys.REJECT_UNENCRYPTED);
     }
 
     @Test

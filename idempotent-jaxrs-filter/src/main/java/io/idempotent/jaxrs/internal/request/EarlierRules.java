@@ -25,21 +25,23 @@ import io.idempotent.spi.Fingerprint;
  */
 record EarlierRules(ComparisonRules rules, RequestFingerprint current, SpooledBody body, RequestContent content) {
 
-    boolean match(Fingerprint stored, Predicate<Fingerprint> isByValue) throws IOException {
-        return current.matchesWithSubsetOf(rules.compared(), stored::equals)
-                || matchesByValue(content, stored, isByValue)
-                || (!rules.ignoredBodyFields().isEmpty() && matchesWithAllFields(stored, isByValue));
+    boolean match(Predicate<Fingerprint> isStored, Predicate<Fingerprint> isByValue) throws IOException {
+        return current.matchesWithSubsetOf(rules.compared(), isStored)
+                || matchesByValue(content, isStored, isByValue)
+                || (!rules.ignoredBodyFields().isEmpty() && matchesWithAllFields(isStored, isByValue));
     }
 
-    private boolean matchesWithAllFields(Fingerprint stored, Predicate<Fingerprint> isByValue) throws IOException {
-        RequestContent all = content.withAllFields();
-        return matchesWithBody(all.digest(body).map(BodyDigest::hash), stored::equals)
-                || matchesByValue(all, stored, isByValue);
-    }
-
-    private boolean matchesByValue(RequestContent reading, Fingerprint stored, Predicate<Fingerprint> isByValue)
+    private boolean matchesWithAllFields(Predicate<Fingerprint> isStored, Predicate<Fingerprint> isByValue)
             throws IOException {
-        return matchesWithBody(reading.wholeValues(body), stored::equals)
+        RequestContent all = content.withAllFields();
+        return matchesWithBody(all.digest(body).map(BodyDigest::hash), isStored)
+                || matchesByValue(all, isStored, isByValue);
+    }
+
+    private boolean matchesByValue(
+            RequestContent reading, Predicate<Fingerprint> isStored, Predicate<Fingerprint> isByValue)
+            throws IOException {
+        return matchesWithBody(reading.wholeValues(body), isStored)
                 || matchesWithBody(reading.condensedValues(body), isByValue);
     }
 

@@ -42,6 +42,9 @@ final class OfferServer {
                         "default",
                         "idempotent.http.allow-anonymous",
                         "true",
+                        // The tests read the records, which a header key would otherwise encrypt.
+                        "idempotent.records.show-keys",
+                        "true",
                         "idempotent.max-result",
                         String.valueOf(MAX_BODY)),
                 Stream.concat(Stream.concat(resources, providers), Stream.of(TestLogin.class))

@@ -23,7 +23,7 @@ public enum AdminStatement implements Sql {
                    r.reserved_at, r.lease_until, r.doubt_at, r.doubt_reason, r.asked, {now} AS seen_at
             FROM {reservation} r
             LEFT JOIN {lease} l ON l.reservation_id = r.id AND l.owner = r.owner
-            WHERE r.state = 'P' AND r.recovery <> 'A'
+            WHERE r.state = 'P' AND r.recovery = 'D'
               AND r.lease_until < {now} AND (l.lease_until IS NULL OR l.lease_until < {now})
               AND (r.lease_until > :after_time OR (r.lease_until = :after_time AND r.id > :after_id))
             ORDER BY r.lease_until, r.id {limit}"""),
@@ -114,7 +114,7 @@ public enum AdminStatement implements Sql {
      */
     RELEASE_BY_OPERATOR(Locks.SEVERAL, """
             UPDATE {reservation} SET state = 'R', verdict_note = :note, {released}
-            WHERE id = :id AND owner = :owner AND attempt = :attempt AND asked = :asked AND recovery = 'A' AND {unfinished}"""),
+            WHERE id = :id AND owner = :owner AND attempt = :attempt AND asked = :asked AND recovery IN ('A', 'K') AND {unfinished}"""),
 
     /**
      * Returns a page of the expired rows in one state, oldest first, in the order of the index. It takes no lock,

@@ -6,13 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.idempotent.internal.protocol.store.KeyText;
 import io.idempotent.internal.store.sql.SqlDatabase;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.value.key.KeyLayout;
 
 /**
- * The SQL condition for the rows whose key may have a certain part: its text has that part between two separators. So a
- * search for order 7 does not fetch every key with that digit. The part is only ever bound as a parameter.
+ * The SQL condition for the rows whose key may have a certain part: its text has that part between two separators, or
+ * is its hash. So a search for order 7 does not fetch every key with that digit. The part is only ever bound as a
+ * parameter.
  */
 final class KeyCondition {
     private final SqlDatabase database;
@@ -26,11 +28,12 @@ final class KeyCondition {
         Stream<String> beforeSeparator =
                 layouts.stream().flatMap(KeyLayout::textsAfter).flatMap(after -> toPatterns("%", part + after, "%"));
         // The first condition follows from the others, but it rules most rows out with one comparison.
-        this.sql = String.join(
+        String hasPart = String.join(
                 " AND ",
                 matchAny(toPatterns("%", part, "%")),
                 matchAny(Stream.concat(toPatterns("", part, "%"), afterSeparator)),
                 matchAny(Stream.concat(toPatterns("%", part, ""), beforeSeparator)));
+        this.sql = "((" + hasPart + ") OR " + matchAny(Stream.of(KeyText.hashed(part))) + ")";
     }
 
     String sql() {

@@ -234,7 +234,7 @@ public enum SqlStatement implements Sql {
     static final String ABSENT = """
             (state IN ('R', 'C')
              OR (state = 'S' AND expires_at <= {now})
-             OR (recovery = 'A' AND {lease_expired}))""";
+             OR (recovery IN ('A', 'K') AND {lease_expired}))""";
 
     /** The columns that {@code Row.read} needs, except for the renewed lease. */
     private static final String ROW_COLUMNS = """
