@@ -28,12 +28,15 @@ import org.jspecify.annotations.Nullable;
  * prevents such a refresh from overwriting the stored response.
  */
 public final class AwaitedResponse {
+    /** The pause after a failed write. It is short, because the timestamp may expire as soon as the store is back. */
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+
     private final Call call;
     private final Hold hold;
     private final LongSupplier ticker;
     private final ReentrantLock writing = new ReentrantLock();
     private final AtomicReference<State> state = new AtomicReference<>(new State(new Awaited(), false));
-    private final AtomicLong writtenAt;
+    private final AtomicLong dueAt;
     private final CompletableFuture<@Nullable Void> finished = new CompletableFuture<>();
 
     /** Describes how far the response has come. */
@@ -63,7 +66,7 @@ public final class AwaitedResponse {
         this.call = call;
         this.hold = hold;
         this.ticker = ticker;
-        this.writtenAt = new AtomicLong(startedAt);
+        this.dueAt = new AtomicLong(startedAt + refreshPause().toNanos());
     }
 
     void renewalsBegan() {
@@ -130,11 +133,15 @@ public final class AwaitedResponse {
 
     /**
      * Returns whether it is time to refresh the record's timestamp, which makes duplicates wait for the response. A
-     * refresh is due when a third of the timestamp's validity has passed, unless a write is already under way.
+     * refresh is due when a third of the timestamp's validity has passed or soon after a failed write, unless a write
+     * is already under way.
      */
     boolean isRenewalDue() {
-        Duration timeout = OutcomeWithResponse.exactTimeout(call.definition().lease());
-        return !writing.isLocked() && ticker.getAsLong() - writtenAt.get() >= timeout.toNanos() / 3;
+        return !writing.isLocked() && ticker.getAsLong() - dueAt.get() >= 0;
+    }
+
+    private Duration refreshPause() {
+        return OutcomeWithResponse.exactTimeout(call.definition().lease()).dividedBy(3);
     }
 
     /**
@@ -191,7 +198,9 @@ public final class AwaitedResponse {
     }
 
     private Transition amend(Bytes outcome) {
-        writtenAt.set(ticker.getAsLong());
-        return call.operation().store().amendApart(hold, outcome);
+        long begin = ticker.getAsLong();
+        Transition reply = call.operation().store().amendApart(hold, outcome);
+        dueAt.set(begin + (reply.isUnavailable() ? RETRY_PAUSE : refreshPause()).toNanos());
+        return reply;
     }
 }

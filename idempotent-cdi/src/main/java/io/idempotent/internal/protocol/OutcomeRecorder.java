@@ -83,6 +83,11 @@ public final class OutcomeRecorder {
         return attempt.awaitedResponse().end(() -> report(attempt, event));
     }
 
+    /** Returns whether this node is still trying to store the HTTP response for this call's key. */
+    public boolean awaitsResponse(Call call) {
+        return responses.awaits(call.digest());
+    }
+
     /** Notes that the method runs in this transaction, and registers a callback that reports the transaction's end. */
     void follow(Attempt attempt, Transaction transaction, Scope scope) {
         attempt.report(state -> state.runsIn(transaction, scope));

@@ -20,16 +20,29 @@ public final class PendingResponse {
 
     /** Returns the parsed outcome if its response is still to come, and otherwise empty. */
     public static Optional<OutcomeWithResponse> find(Call call, Bytes outcome) {
+        return read(call, outcome)
+                .filter(parsed ->
+                        parsed.isAwaited(CLOCK.instant(), call.definition().lease()));
+    }
+
+    /** Returns the parsed outcome if it still has no response, although its timestamp has expired. */
+    public static Optional<OutcomeWithResponse> findOverdue(Call call, Bytes outcome) {
+        return read(call, outcome)
+                .filter(parsed ->
+                        parsed.isOverdue(CLOCK.instant(), call.definition().lease()));
+    }
+
+    /** A call from Java code needs the response only if the record has nothing else to replay. */
+    private static Optional<OutcomeWithResponse> read(Call call, Bytes outcome) {
         Operation operation = call.operation();
-        if (operation.outcomes().http().isEmpty() || !OutcomeWithResponse.isStoredIn(outcome)) {
+        if (!OutcomeWithResponse.isStoredIn(outcome)) {
             return Optional.empty();
         }
         Optional<Bytes> decrypted = operation.cipher().tryDecrypt(call.digest(), outcome);
         return decrypted
                 .map(CallerTag::removedFrom)
                 .flatMap(OutcomeWithResponse::read)
-                .filter(parsed ->
-                        parsed.isAwaited(CLOCK.instant(), call.definition().lease()));
+                .filter(parsed -> operation.outcomes().http().isPresent() || parsed.isWithheld());
     }
 
     /** Turns a success into "in progress" while its response is still to come. */

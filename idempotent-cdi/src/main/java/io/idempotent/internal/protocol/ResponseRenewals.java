@@ -13,6 +13,7 @@ import io.idempotent.internal.protocol.Transaction.End;
 import io.idempotent.internal.value.outcome.OutcomeWithResponse;
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Completion;
+import io.idempotent.spi.Digest;
 
 /**
  * Keeps duplicates waiting while this node is still producing an HTTP response for a committed call. To do so, it
@@ -76,6 +77,12 @@ final class ResponseRenewals {
                 handOff(attempt, () -> response.renew(known.outcome()));
             }
         });
+    }
+
+    /** Returns whether this node is still trying to store the response of the call with this digest. */
+    boolean awaits(Digest digest) {
+        return awaited.keySet().stream()
+                .anyMatch(attempt -> attempt.call().digest().equals(digest));
     }
 
     private void handOff(Attempt attempt, Runnable write) {

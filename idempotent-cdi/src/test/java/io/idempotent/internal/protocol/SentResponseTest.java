@@ -5,6 +5,7 @@ package io.idempotent.internal.protocol;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 import io.idempotent.KeyType;
@@ -214,6 +215,76 @@ class SentResponseTest extends AbstractAttemptTest {
         assertThat(request.retry()).isEqualTo("sent");
         assertThat(store.amendments).hasSize(3);
         assertWarnings();
+    }
+
+    @Test
+    void failedWrite_isRepeatedAfterASecond() throws Exception {
+        run(Route.HEADER);
+        store.onAmend(UNAVAILABLE);
+        request.send("sent");
+        store.recover();
+
+        letPass(Duration.ofSeconds(1));
+
+        assertThat(request.retry()).isEqualTo("sent");
+    }
+
+    /** Lets the store miss a response, and makes the timestamp as old as it is after an outage of this length. */
+    private void missResponseFor(Duration outage) throws Exception {
+        run(Route.HEADER);
+        letPass(REFRESH_INTERVAL);
+        store.overwrite(OutcomeWithResponse.renewed(
+                store.amendments.getLast(), Instant.now().minus(outage)));
+        store.onAmend(UNAVAILABLE);
+        request.send("sent");
+    }
+
+    private StagedApplication otherNode() {
+        return new StagedApplication(_ -> store);
+    }
+
+    @Test
+    void expiredTimestamp_keepsRetriesWaiting_whileThisNodeHasTheResponse() throws Exception {
+        missResponseFor(StagedApplication.LEASE.plusSeconds(5));
+        assertThat(request.retry()).isEqualTo(Refusal.IN_PROGRESS);
+        letPass(StagedApplication.LEASE);
+        assertThat(request.retry()).isEqualTo(Refusal.IN_PROGRESS);
+
+        store.recover();
+        letPass(Duration.ofSeconds(1));
+
+        assertThat(request.retry()).isEqualTo("sent");
+    }
+
+    @Test
+    void expiredTimestamp_getsAGraceOnAnotherNode_inWhichTheResponseArrives() throws Exception {
+        missResponseFor(StagedApplication.LEASE.plusSeconds(5));
+        StagedRequest elsewhere = new StagedRequest(otherNode());
+        assertThat(elsewhere.retry()).isEqualTo(Refusal.IN_PROGRESS);
+
+        store.recover();
+        letPass(Duration.ofSeconds(1));
+
+        assertThat(elsewhere.retry()).isEqualTo("sent");
+    }
+
+    @Test
+    void responseThatMissesItsGrace_isGone() throws Exception {
+        missResponseFor(StagedApplication.LEASE.plusSeconds(5));
+        StagedApplication other = otherNode();
+        StagedRequest elsewhere = new StagedRequest(other);
+        assertThat(elsewhere.retry()).isEqualTo(Refusal.IN_PROGRESS);
+
+        other.ticker.advance(REFRESH_INTERVAL);
+
+        assertThat(elsewhere.retry()).isEqualTo(Refusal.ANSWER_GONE);
+    }
+
+    @Test
+    void timestampOlderThanTheMaximumHold_getsNoGrace() throws Exception {
+        missResponseFor(StagedApplication.MAXIMUM_HOLD.plusSeconds(1));
+
+        assertThat(new StagedRequest(otherNode()).retry()).isEqualTo(Refusal.ANSWER_GONE);
     }
 
     @Test

@@ -38,6 +38,7 @@ public class StagedStore implements IdempotencyStore {
     public final List<Bytes> amendments = new CopyOnWriteArrayList<>();
     final List<Hold> lost = new CopyOnWriteArrayList<>();
     private final Map<Owner, Completion> claims = new ConcurrentHashMap<>();
+    private volatile Hold lastAmended;
     private volatile Runnable told = () -> {};
 
     /** Holds the arguments with which an attempt was put in doubt. */
@@ -190,9 +191,15 @@ public class StagedStore implements IdempotencyStore {
 
     @Override
     public Transition amendApart(Hold hold, Bytes outcome) {
+        lastAmended = hold;
         beforeAmendment.getAndSet(() -> {}).run();
         amendments.add(outcome);
         return amending.orElseGet(() -> memory.amendApart(hold, outcome));
+    }
+
+    /** Replaces the outcome of the record that was last amended, even while the store is unavailable. */
+    void overwrite(Bytes outcome) {
+        memory.amendApart(lastAmended, outcome);
     }
 
     @Override

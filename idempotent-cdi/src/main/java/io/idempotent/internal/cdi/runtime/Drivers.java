@@ -21,6 +21,7 @@ import io.idempotent.internal.feature.datasource.SecondDatasource;
 import io.idempotent.internal.feature.http.EarlierRecords;
 import io.idempotent.internal.feature.http.HttpDriver;
 import io.idempotent.internal.feature.http.KeyUseCheck;
+import io.idempotent.internal.feature.http.OverdueResponses;
 import io.idempotent.internal.feature.job.Jobs;
 import io.idempotent.internal.feature.jpa.JpaResults;
 import io.idempotent.internal.feature.lock.ApplicationPools;
@@ -115,6 +116,7 @@ public final class Drivers {
         KeySource store = new StoreClient(ticker);
         store = Jobs.recurring(store);
         store = new EarlierRecords(store);
+        store = new OverdueResponses(store, recorder::awaitsResponse, ticker);
 
         KeySource firstTry = skips.verified(store);
         firstTry = jobs.pastOldRuns(firstTry);

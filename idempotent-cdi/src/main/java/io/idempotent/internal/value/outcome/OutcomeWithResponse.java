@@ -131,7 +131,7 @@ public record OutcomeWithResponse(Rule rule, long awaitedAt, Bytes unfiltered, B
 
     /**
      * Returns how long duplicates wait for the response after the record's timestamp was last updated, under the two
-     * {@code EXACT} rules. After that time, the node that was sending the response counts as dead.
+     * {@code EXACT} rules. After that time, the response is overdue.
      */
     public static Duration exactTimeout(Duration lease) {
         return lease.compareTo(RESPONSE_TIMEOUT) > 0 ? lease : RESPONSE_TIMEOUT;
@@ -146,11 +146,16 @@ public record OutcomeWithResponse(Rule rule, long awaitedAt, Bytes unfiltered, B
         return Duration.between(Instant.ofEpochMilli(awaitedAt), now).abs().compareTo(timeout) < 0;
     }
 
+    /** Returns whether the timestamp has expired, although the request has never recorded its end. */
+    public boolean isOverdue(Instant now, Duration lease) {
+        return rule != Rule.TIMED && awaitedAt != 0 && !isAwaited(now, lease);
+    }
+
     /**
      * Returns whether the method's own result or exception was left out of the record, so that only the sent response
      * can be replayed.
      */
-    boolean isWithheld() {
+    public boolean isWithheld() {
         return OutcomeKind.of(unfiltered) == OutcomeKind.GONE;
     }
 
