@@ -104,18 +104,39 @@ class CallerSourcesTest {
     /** Provides the servlet request, which throws unless the thread serves one. */
     @ApplicationScoped
     public static class Servlets {
-        private volatile Principal user;
+        private volatile Map<String, Object> request;
 
         @Produces
         HttpServletRequest request() {
-            if (user == null) {
+            if (request == null) {
                 throw new IllegalStateException("There is no request");
             }
-            return stub(HttpServletRequest.class, Map.of("getMethod", "POST", "getUserPrincipal", user));
+            return stub(HttpServletRequest.class, request);
         }
 
         void serve(Principal sender) {
-            user = sender;
+            request = Map.of("getMethod", "POST", "getUserPrincipal", sender);
+        }
+
+        void serveWithoutUser(String authorization) {
+            request = Map.of("getMethod", "POST", "getHeader", authorization);
+        }
+    }
+
+    @Test
+    void servletsAuthorizationHeader_namesACaller_alsoWithoutTheHttpModule() {
+        try (Application application = start(Expenses.class, Servlets.class)) {
+            Expenses expenses = application.bean(Expenses.class);
+            Servlets servlets = application.bean(Servlets.class);
+            servlets.serveWithoutUser("Bearer of-ann");
+            String first = expenses.submit("1");
+
+            assertThat(expenses.submit("1")).isEqualTo(first);
+            servlets.serveWithoutUser("Bearer of-bob");
+            assertNotAllowed(() -> expenses.submit("1"));
+            assertThat(expenses.submit("2")).isNotEqualTo(first);
+            servlets.serveWithoutUser("");
+            assertNotAllowed(() -> expenses.submit("1"));
         }
     }
 

@@ -3,7 +3,6 @@
 package io.idempotent.internal.protocol.operation;
 
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 import io.idempotent.internal.value.outcome.CallerTag;
 
@@ -72,13 +71,11 @@ public sealed interface CallerIdentity {
     /**
      * A caller without a user, which equals no other caller in a request. Outside a request it is a job, a consumer or
      * the like, and may finish the call of any user.
-     *
-     * @param isInRequest is asked only if an outcome has a tag, because it can be slow
      */
-    record Unknown(Optional<CallerTag> storedTag, BooleanSupplier isInRequest) implements CallerIdentity {
+    record Unknown(Optional<CallerTag> storedTag, boolean isInRequest) implements CallerIdentity {
         @Override
         public Relation relationTo(CallerTag first) {
-            return isInRequest.getAsBoolean() ? Relation.OTHER : Relation.SAME;
+            return isInRequest ? Relation.OTHER : Relation.SAME;
         }
     }
 }

@@ -3,11 +3,9 @@
 package io.idempotent.jaxrs.internal.caller;
 
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.security.Principal;
 import java.security.cert.Certificate;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -18,17 +16,15 @@ import java.util.TreeMap;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.HttpHeaders;
 
+import io.idempotent.internal.bridge.AuthorizationHeader;
 import io.idempotent.internal.bridge.RequestKey;
 import io.idempotent.internal.bridge.RequestSender;
 
 /** Tells the core jar who has sent a JAX-RS request. It reads nothing until an idempotent call asks. */
 public final class Credentials implements RequestSender {
     private static final String ARRIVED_HEADERS = "io.idempotent.jaxrs.arrived-headers";
+    private static final String ARRIVED_AUTHORIZATION = "io.idempotent.jaxrs.arrived-authorization";
     private static final String CLIENT_CERTIFICATES = "jakarta.servlet.request.X509Certificate";
-    private static final String BASIC = "Basic ";
-
-    /** From this length on, a password is too long to guess, and can be the API key of one of many callers. */
-    private static final int SHORTEST_API_KEY = 20;
 
     private final ContainerRequestContext request;
     private final Sender sender;
@@ -48,7 +44,15 @@ public final class Credentials implements RequestSender {
         this.sender = Sender.of(request);
     }
 
-    /** Saves the headers before the application's request filters, which may remove the one that names the caller. */
+    /** Saves the header {@code Authorization} before the application's request filters, which may remove it. */
+    public static void rememberAuthorization(ContainerRequestContext request) {
+        String header = request.getHeaderString(HttpHeaders.AUTHORIZATION);
+        if (header != null) {
+            request.setProperty(ARRIVED_AUTHORIZATION, header);
+        }
+    }
+
+    /** Saves all headers before those filters, because they tell the guests of a resource method apart. */
     public static void rememberHeaders(ContainerRequestContext request) {
         request.setProperty(ARRIVED_HEADERS, new Headers(headersOf(request)));
     }
@@ -65,29 +69,10 @@ public final class Credentials implements RequestSender {
 
     @Override
     public Optional<String> credential() {
-        return Optional.ofNullable(arrivedHeaders().get("authorization"))
-                .map(lines -> String.join(",", lines))
-                .or(() -> Optional.ofNullable(request.getHeaderString(HttpHeaders.AUTHORIZATION)))
-                .filter(header -> !header.isBlank())
-                .map(Credentials::withoutShortPassword);
-    }
-
-    /** A hash of the credential is stored, and the hash of a short password could be tested against guesses. */
-    private static String withoutShortPassword(String header) {
-        if (!header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
-            return header;
-        }
-        try {
-            byte[] decoded =
-                    Base64.getDecoder().decode(header.substring(BASIC.length()).strip());
-            String login = new String(decoded, StandardCharsets.ISO_8859_1);
-            int colon = login.indexOf(':');
-            // An API key can be sent as the password of an empty or fixed user, and is then all that names the caller.
-            boolean mayBeApiKey = colon <= 0 || login.length() - colon > SHORTEST_API_KEY;
-            return mayBeApiKey ? header : BASIC + login.substring(0, colon);
-        } catch (IllegalArgumentException noBase64) {
-            return header;
-        }
+        String header = request.getProperty(ARRIVED_AUTHORIZATION) instanceof String arrived
+                ? arrived
+                : request.getHeaderString(HttpHeaders.AUTHORIZATION);
+        return Optional.ofNullable(header).flatMap(AuthorizationHeader::toCredential);
     }
 
     @Override
