@@ -20,4 +20,9 @@ public interface RequestSender {
     default RequestKey key() {
         return RequestKey.NONE;
     }
+
+    /** Returns the means to limit what the sender gets. */
+    default ResponseLimit responseLimit() {
+        return ResponseLimit.NONE;
+    }
 }

@@ -37,6 +37,9 @@ final class CallerCheck {
                 || operation.outcomes().reader().showsNothing(outcome)) {
             return Requester.ANOTHER_CALLER;
         }
-        throw IdempotencyException.of(Refusal.NOT_ALLOWED, operation.name(), operation.reportAnotherCaller(), null);
+        call.caller()
+                .withhold(() -> IdempotencyException.of(
+                        Refusal.NOT_ALLOWED, operation.name(), operation.reportAnotherCaller(), null));
+        return Requester.ANOTHER_CALLER;
     }
 }

@@ -5,6 +5,7 @@ package io.idempotent.internal.cdi.runtime;
 import java.security.Principal;
 import java.util.Optional;
 
+import io.idempotent.internal.bridge.ResponseLimit;
 import io.idempotent.internal.server.JsonWebTokens;
 
 /** Describes for whom a thread works. It refers to no request, so it stays valid after the request has ended. */
@@ -25,7 +26,7 @@ sealed interface CallOrigin {
      *
      * @param isUnresolved whether the application's resolver has thrown. It may have met a guest, or failed for a user
      */
-    record Guest(Optional<String> credential, boolean isUnresolved) implements CallOrigin {}
+    record Guest(Optional<String> credential, boolean isUnresolved, ResponseLimit response) implements CallOrigin {}
 
     /** Code that has no user and works for no request, such as a timer or a consumer. */
     record Job() implements CallOrigin {}

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 
 import io.idempotent.internal.bridge.AuthorizationHeader;
 import io.idempotent.internal.bridge.RequestSender;
+import io.idempotent.internal.bridge.ResponseLimit;
 import io.idempotent.internal.cdi.runtime.CallOrigin.Guest;
 import io.idempotent.internal.cdi.runtime.CallOrigin.Job;
 import io.idempotent.internal.cdi.runtime.CallOrigin.NamelessUser;
@@ -59,14 +60,15 @@ final class CallOrigins {
     private CallOrigin findInJaxRs(RequestSender sender, Resolution resolution, Warnings warnings) {
         return findUser(sender::principal)
                 .or(() -> findNamelessUser(sender, warnings))
-                .orElseGet(() -> new Guest(sender.credential(), resolution.hasThrown()));
+                .orElseGet(() -> new Guest(sender.credential(), resolution.hasThrown(), sender.responseLimit()));
     }
 
     private CallOrigin findInServer(ServerRequest request, Resolution resolution) {
         return findUser(request::user)
                 .orElseGet(() -> new Guest(
                         request.header(AuthorizationHeader.NAME).flatMap(AuthorizationHeader::toCredential),
-                        resolution.hasThrown()));
+                        resolution.hasThrown(),
+                        ResponseLimit.NONE));
     }
 
     private CallOrigin findOutsideRequest() {

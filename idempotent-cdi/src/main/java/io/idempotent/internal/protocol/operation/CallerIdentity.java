@@ -3,11 +3,13 @@
 package io.idempotent.internal.protocol.operation;
 
 import java.util.Optional;
+import java.util.function.Supplier;
 
+import io.idempotent.IdempotencyException;
 import io.idempotent.internal.value.outcome.CallerTag;
 
 /** Describes who makes a call, as far as that decides which stored outcomes the call may get. */
-public sealed interface CallerIdentity {
+public interface CallerIdentity {
     /** Describes how the caller of a duplicate is related to the caller of the stored outcome. */
     enum Relation {
         SAME,
@@ -21,6 +23,11 @@ public sealed interface CallerIdentity {
 
     /** Compares this caller with the caller of a stored outcome, who is not {@link CallerTag#NOBODY}. */
     Relation relationTo(CallerTag first);
+
+    /** Keeps another caller's outcome from this caller. If this method returns, it has ensured that in another way. */
+    default void withhold(Supplier<IdempotencyException> rejection) {
+        throw rejection.get();
+    }
 
     /** The caller of a call that has nothing to show, such as a lock or an item of a batch. */
     record Irrelevant() implements CallerIdentity {

@@ -19,6 +19,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import io.idempotent.internal.bridge.AuthorizationHeader;
 import io.idempotent.internal.bridge.RequestKey;
 import io.idempotent.internal.bridge.RequestSender;
+import io.idempotent.internal.bridge.ResponseLimit;
 
 /** Tells the core jar who has sent a JAX-RS request. It reads nothing until an idempotent call asks. */
 public final class Credentials implements RequestSender {
@@ -29,17 +30,19 @@ public final class Credentials implements RequestSender {
     private final ContainerRequestContext request;
     private final Sender sender;
     private final RequestKey key;
+    private final ResponseLimit responseLimit;
 
     private record Headers(Map<String, List<String>> values) {}
 
     /** Wraps a request whose filters have run. This must happen in a request filter. */
     Credentials(ContainerRequestContext request) {
-        this(request, RequestKey.NONE);
+        this(request, RequestKey.NONE, ResponseLimit.NONE);
     }
 
     /** Wraps such a request for the beans that it calls, which may use its key. */
-    public Credentials(ContainerRequestContext request, RequestKey key) {
+    public Credentials(ContainerRequestContext request, RequestKey key, ResponseLimit responseLimit) {
         this.key = key;
+        this.responseLimit = responseLimit;
         this.request = request;
         this.sender = Sender.of(request);
     }
@@ -65,6 +68,11 @@ public final class Credentials implements RequestSender {
     @Override
     public RequestKey key() {
         return key;
+    }
+
+    @Override
+    public ResponseLimit responseLimit() {
+        return responseLimit;
     }
 
     @Override
