@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
+import jakarta.enterprise.inject.Alternative;
+
 import io.idempotent.internal.declaration.BeanMethod;
 import io.idempotent.internal.declaration.DatasourceDeclarations;
 import io.idempotent.internal.declaration.DefinitionReader;
@@ -59,8 +61,8 @@ public final class BeanClassCheck {
                 if (!isOnInterface(method)) {
                     findOverride(method, beanClass)
                             .ifPresent(other -> checkOverride(method, other, beanClass)
-                                    .ifPresent(lost ->
-                                            (callsOverridden(other, beanClass) ? errors : warnings).accept(lost)));
+                                    .ifPresent(
+                                            lost -> (doesRealWork(other, beanClass) ? errors : warnings).accept(lost)));
                 } else if (!isRepeatedInBean(related, List.of(method), beanClass)) {
                     problems.add(onInterface(related, Problem.place(method)));
                 }
@@ -91,14 +93,16 @@ public final class BeanClassCheck {
     }
 
     /**
-     * Returns whether a method calls the method that it overrides, which then certainly runs without its interceptors. An
-     * override with code of its own, such as a mock, may need no idempotency.
+     * Returns whether an override needs idempotency: it calls the overridden method, which then runs without its
+     * interceptors, or it has a transaction. An alternative with code of its own is exempt, because it may be a mock.
      */
-    private static boolean callsOverridden(Method overriding, Class<?> beanClass) {
-        return new BeanMethod(overriding, beanClass)
-                .code()
+    private static boolean doesRealWork(Method overriding, Class<?> beanClass) {
+        BeanMethod method = new BeanMethod(overriding, beanClass);
+        boolean callsOverridden = method.code()
                 .flatMap(code -> code.superCalls().stream())
                 .anyMatch(called -> called.name().equals(overriding.getName()));
+        boolean isAlternative = BeanMethod.annotations(beanClass).contains(Alternative.class.getName());
+        return callsOverridden || (method.transaction().isTransactional() && !isAlternative);
     }
 
     /**
