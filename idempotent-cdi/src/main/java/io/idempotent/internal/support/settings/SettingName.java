@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.support.settings;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -54,6 +55,24 @@ public record SettingName(String written, List<String> profiles, String text) {
     /** Returns whether this name stands for the given setting or override, in whichever profile. */
     public boolean means(String setting) {
         return letters().equals(lettersOf(setting)) && !isComment() && !Overrides.belongsToAnother(text, setting);
+    }
+
+    /**
+     * Returns whether this name differs from the {@linkplain #lettersOf letters} of a setting by one slip: a character
+     * is missing, added or wrong, or two neighbours are swapped.
+     */
+    boolean isTypoOf(String setting) {
+        String own = letters();
+        int at = Arrays.mismatch(own.toCharArray(), setting.toCharArray());
+        return at >= 0 && !isComment() && differOnlyAtStart(own.substring(at), setting.substring(at));
+    }
+
+    private static boolean differOnlyAtStart(String one, String other) {
+        if (one.length() != other.length()) {
+            return Math.abs(one.length() - other.length()) == 1 && (one.endsWith(other) || other.endsWith(one));
+        }
+        return one.endsWith(other.substring(1))
+                || one.equals("" + other.charAt(1) + other.charAt(0) + other.substring(2));
     }
 
     /**

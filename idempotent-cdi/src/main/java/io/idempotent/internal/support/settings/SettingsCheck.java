@@ -84,13 +84,17 @@ public final class SettingsCheck {
         List<SettingName> active = configuration.activeNames();
         List<Problem> problems = new ArrayList<>();
         for (SettingName name : configuration.names()) {
-            if (letters.contains(name.letters()) || !isMeantAsSetting(name) || isVariable(name)) {
+            boolean isTypo = letters.stream().anyMatch(name::isTypoOf);
+            if (letters.contains(name.letters()) || !(isTypo || isMeantAsSetting(name)) || isVariable(name)) {
                 continue;
             }
-            if (active.contains(name)) {
-                reject(name, unknown(name)).ifPresent(problems::add);
-            } else {
+            if (!active.contains(name)) {
                 findings.warn(unknown(name));
+            } else if (isTypo) {
+                // No other application means such a name, so its source does not matter.
+                problems.addAll(findings.remaining(List.of(unknown(name))));
+            } else {
+                reject(name, unknown(name)).ifPresent(problems::add);
             }
         }
         return problems;

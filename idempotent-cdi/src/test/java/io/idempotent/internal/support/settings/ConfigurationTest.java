@@ -143,7 +143,7 @@ class ConfigurationTest {
 
     @Test
     void unknownName_failsOnlyInASourceOfTheApplication() {
-        Map<String, String> lines = Map.of("idempotent.laese", "1m");
+        Map<String, String> lines = Map.of("idempotent.leasing", "1m");
         class OfTest extends PropertiesConfigSource implements OwnSource {
             private static final long serialVersionUID = 1L;
 
