@@ -10,6 +10,7 @@ import jakarta.enterprise.event.TransactionPhase;
 import io.idempotent.TransactionBoundary;
 import io.idempotent.internal.declaration.BeanMethod;
 import io.idempotent.internal.declaration.ProblemReport;
+import io.idempotent.internal.server.jpa.JpaCalls;
 import io.idempotent.internal.support.settings.Message;
 
 /** Warns of an observer that runs during the commit, when JPA may already have flushed. */
@@ -23,7 +24,9 @@ public final class LateObserverCheck {
         check.warnIf(
                 runsDuringCommit
                         && method.transaction() != TransactionBoundary.REQUIRES_NEW
-                        && method.calls().noneMatch(called -> called.name().matches("flush|.*AndFlush")),
+                        && method.calls()
+                                .noneMatch(called -> JpaCalls.flushes(
+                                        called, method.beanClass().getClassLoader())),
                 Message.OBSERVER_AFTER_FLUSH,
                 "a BEFORE_COMPLETION observer can run after JPA's last flush, so what it persists is lost although the call is"
                         + " done. Remove 'during', or call EntityManager.flush() at the end of the method");
