@@ -19,7 +19,7 @@ public enum Recovery {
      * <p>If a method without a transaction throws, its key is released at once. After a timeout or a cancellation the
      * work may still be running, so the key stays locked until the lease expires. But a connect, pool or SQL timeout
      * proves that nothing is running, and so releases the key at once. If you wrap such an exception in your own, keep
-     * it as the cause.
+     * it as the cause. Declare an exception that is only named like a timeout with {@link NotATimeout}.
      */
     RETRY,
     /**

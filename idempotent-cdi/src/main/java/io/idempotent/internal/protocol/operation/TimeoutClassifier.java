@@ -12,6 +12,7 @@ import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 
 import io.idempotent.IdempotencyException;
+import io.idempotent.NotATimeout;
 import io.idempotent.internal.support.settings.Problem;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each library has its own timeout exceptions, so any class whose name suggests a timeout is taken for one. A wrong
  * guess only keeps a key locked until its lease expires, whereas a missed timeout can charge a customer twice. A
- * timeout is therefore considered harmless only if an exception listed in this class proves that nothing is running.
+ * timeout is therefore considered harmless only if an exception listed in this class proves that nothing is running, or
+ * if the application declares it with {@link NotATimeout}.
  */
 public final class TimeoutClassifier {
     private static final List<String> TIMEOUT_WORDS = List.of("timeout", "timedout", "deadlineexceeded");
@@ -75,10 +77,13 @@ public final class TimeoutClassifier {
     }
 
     private static boolean isTimeout(Class<?> type) {
-        return InterruptedIOException.class.isAssignableFrom(type)
-                || hierarchy(type)
-                        .map(each -> each.getSimpleName().toLowerCase(Locale.ROOT))
-                        .anyMatch(name -> TIMEOUT_WORDS.stream().anyMatch(name::contains));
+        return hierarchy(type)
+                .takeWhile(each -> !each.isAnnotationPresent(NotATimeout.class))
+                .anyMatch(each -> each == InterruptedIOException.class || isNamedLikeATimeout(each));
+    }
+
+    private static boolean isNamedLikeATimeout(Class<?> type) {
+        return TIMEOUT_WORDS.stream().anyMatch(type.getSimpleName().toLowerCase(Locale.ROOT)::contains);
     }
 
     private static boolean provesNothingRuns(Throwable failure) {

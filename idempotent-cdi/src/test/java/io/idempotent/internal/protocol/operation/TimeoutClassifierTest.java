@@ -22,6 +22,7 @@ import jakarta.persistence.LockTimeoutException;
 import jakarta.persistence.PersistenceException;
 import jakarta.persistence.QueryTimeoutException;
 
+import io.idempotent.NotATimeout;
 import io.idempotent.StoreUnavailableException;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.timeout.ReadTimeoutException;
@@ -67,8 +68,17 @@ class TimeoutClassifierTest {
     /** Imitates the exception of Resilience4j. */
     private static final class CallNotPermittedException extends RuntimeException {}
 
+    @NotATimeout
+    private static class OfferTimeoutException extends TimeoutException {}
+
+    private static final class SpecialOfferException extends OfferTimeoutException {}
+
+    private static final class OfferServerTimeoutException extends OfferTimeoutException {}
+
     static Stream<Throwable> remoteSideMayBeRunning() {
         return Stream.of(
+                new OfferServerTimeoutException(),
+                new OfferTimeoutException().initCause(new SocketTimeoutException("Read timed out")),
                 new InterruptedException(),
                 new CancellationException(),
                 new TimeoutException(),
@@ -125,6 +135,8 @@ class TimeoutClassifierTest {
                 new CompletionException(new CircuitBreakerOpenException()),
                 new StoreUnavailableException("pay", Duration.ofSeconds(1), new TimeoutException()),
                 // No timeout at all.
+                new OfferTimeoutException(),
+                new CompletionException(new SpecialOfferException()),
                 new IllegalStateException("no stock"));
     }
 
