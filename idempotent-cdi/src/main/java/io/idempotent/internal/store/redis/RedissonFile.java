@@ -52,7 +52,7 @@ record RedissonFile(String path) {
             // ignore their case.
             config = new ConfigSupport(true).fromYAML(yaml, Config.class);
         } catch (RuntimeException wrong) {
-            throw reject(YamlErrors.explain(wrong));
+            throw reject(YamlErrors.explain(wrong, yaml));
         }
         if (config == null) {
             throw reject("it has no property; add a section such as 'singleServerConfig'");

@@ -105,12 +105,13 @@ class RedissonFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
-            singleServerConfig:|  database: 1|  pasword: secret => line 3
-            singleServerConfig:|  address: redis://:secret@127.0.0.1:1|  databse: 1 => line 3
-            singleServerConfig:|  database: 1|  timeout: 3secret => line 3
-            threads: 2|singleServerConfg: secret => line 2
-            clusterServersConfig:|  nodeAdresses: ["redis://:secret@127.0.0.1:1"] => line 2
-            singleServerConfig:|  password: {secret: 1} => line 2
+            singleServerConfig:|  database: 1|  pasword: secret => line 3 ('pasword')
+            singleServerConfig:|  address: redis://:secret@127.0.0.1:1|  databse: 1 => line 3 ('databse')
+            singleServerConfig:|  database: 1|  timeout: 3secret => line 3 ('timeout')
+            threads: 2|singleServerConfg: secret => line 2 ('singleServerConfg')
+            clusterServersConfig:|  nodeAdresses: ["redis://:secret@127.0.0.1:1"] => line 2 ('nodeAdresses')
+            singleServerConfig:|  password: {secret: 1} => line 2 ('password')
+            singleServerConfig:|  password: a|    secret: b => line 3 is
             singleServerConfig: {database: 1, password: a,secret} => line 1
             singleServerConfig:|  password: "secret|  address: [ => line 2
             singleServerConfig:|  database: 1|\tpassword: secret => line 3
