@@ -5,12 +5,17 @@ package io.idempotent.jaxrs.internal.request;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.CookieParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
 
 import io.idempotent.jaxrs.RequestComparison;
 import io.idempotent.jaxrs.internal.replay.Resource;
@@ -77,6 +82,52 @@ class ComparisonCheckTest {
 
         @Override
         public void inherited(String header) {}
+    }
+
+    static class Reading {
+        private static final String ACCOUNT = "X-Account";
+
+        @POST
+        @RequestComparison(headers = "X-Compared", ignoredHeaders = "X-Ignored")
+        public List<Object> undeclared(@Context HttpHeaders headers, @Context HttpServletRequest request) {
+            Supplier<Object> later = () -> headers.getRequestHeader("X-Lambda");
+            return List.of(
+                    headers.getHeaderString(ACCOUNT),
+                    headers.getRequestHeaders().getFirst("X-Map"),
+                    headers.getCookies().get("org"),
+                    request.getHeader("X-Servlet"),
+                    later.get(),
+                    helper(headers));
+        }
+
+        private static String helper(HttpHeaders headers) {
+            return headers.getHeaderString("X-Helper");
+        }
+
+        @POST
+        @RequestComparison(headers = "X-Compared", ignoredHeaders = "X-Ignored")
+        public List<Object> declared(@Context HttpHeaders headers, Response ofAnotherServer) {
+            return List.of(
+                    headers.getHeaderString("x-compared"),
+                    headers.getHeaderString("X-Ignored"),
+                    headers.getHeaderString("Idempotency-Key"),
+                    headers.getHeaderString(HttpHeaders.CONTENT_TYPE),
+                    headers.getHeaderString(HttpHeaders.AUTHORIZATION),
+                    ofAnotherServer.getHeaderString("Location"));
+        }
+    }
+
+    @Test
+    void headersThatTheCodeReadsByName_areChecked() {
+        assertThat(warnings(Reading.class, "undeclared"))
+                .containsExactlyInAnyOrder(
+                        "175 header 'x-account'",
+                        "175 header 'x-map'",
+                        "175 cookie 'org'",
+                        "175 header 'x-servlet'",
+                        "175 header 'x-lambda'",
+                        "175 header 'x-helper'");
+        assertThat(warnings(Reading.class, "declared")).isEmpty();
     }
 
     static class Base {

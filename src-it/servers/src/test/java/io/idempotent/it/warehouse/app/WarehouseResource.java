@@ -21,11 +21,13 @@ import jakarta.ws.rs.core.HttpHeaders;
 
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
+import io.idempotent.jaxrs.RequestComparison;
 
 /** Has a path for each {@link Kind}. */
 @Path("warehouse")
 @Produces("text/plain")
 @RequestScoped
+@RequestComparison(ignoredHeaders = WarehouseResource.FAIL)
 public class WarehouseResource {
     /** Asks for a rollback. This is a header, because a retry with another query would count as another request. */
     public static final String FAIL = "X-Fail";

@@ -23,6 +23,7 @@ import io.idempotent.AnonymousAccess;
 import io.idempotent.Idempotent;
 import io.idempotent.KeyType;
 import io.idempotent.it.scenarios.callers.Route.Caller;
+import io.idempotent.jaxrs.RequestComparison;
 
 /** Receives deliveries, and is the caller of some. */
 @Path("callers")
@@ -80,10 +81,11 @@ public class CallersResource {
         return work(order);
     }
 
-    /** The order differs between retries, so it is no parameter, which would be compared. */
+    /** The order differs between retries, so it is not compared. */
     @POST
     @Path("idempotent")
     @Transactional(rollbackOn = Exception.class)
+    @RequestComparison(ignoredHeaders = "X-Order")
     @Idempotent(name = "callers-resource", type = KeyType.HEADER, anonymous = AnonymousAccess.ALLOW)
     public String idempotent(@Context HttpHeaders headers) throws Exception {
         return work(headers.getHeaderString("X-Order"));
