@@ -229,7 +229,7 @@ public final class CdiLookup implements ServerLookup {
             throw new Problem(
                             Message.ON_EVENT_LOOP,
                             "on the event loop",
-                            "cannot block an event-loop thread, so nothing was done; add @Blocking of"
+                            "cannot block an event-loop thread, so the call did not run; add @Blocking of"
                                     + " io.smallrye.common.annotation to the method that receives the request, or let the"
                                     + " idempotent method return a Uni or a CompletionStage")
                     .refusal(operation);

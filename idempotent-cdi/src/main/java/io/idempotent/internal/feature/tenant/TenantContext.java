@@ -17,7 +17,7 @@ public final class TenantContext {
     private static final Problem NOT_SWITCHED = new Problem(
             Message.TENANT_NOT_SWITCHED,
             TenantDatabases.class.getName(),
-            "within callAs, the TenantResolver does not return the tenant that was asked for, so nothing was done. Let the"
+            "within callAs, the TenantResolver does not return the tenant that was asked for, so the work did not run. Let the"
                     + " resolver and the datasource both read what callAs sets");
 
     private final TenantDatabases databases;

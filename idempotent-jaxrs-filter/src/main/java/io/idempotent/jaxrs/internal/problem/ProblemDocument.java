@@ -108,8 +108,8 @@ public final class ProblemDocument {
         }
         return rejected.refusal() == Refusal.KEY_MISSING
                 ? detail + " Send a key " + key.part() + "."
-                : "The key is too long or malformed. Nothing was done. Send one key " + key.part() + ": up to "
-                        + KeyHeader.LONGEST_KEY + " printable ASCII characters, in quotes.";
+                : "The key is too long or malformed. Send one key " + key.part() + ": up to " + KeyHeader.LONGEST_KEY
+                        + " printable ASCII characters, in quotes.";
     }
 
     private static long seconds(Duration delay) {
