@@ -181,8 +181,8 @@ class CallerRuleTest {
             assertThat(log.warnings())
                     .singleElement()
                     .asString()
-                    .contains("IDEMPOTENT-886", "shared = true", "includePrincipal = true", ":380")
-                    .doesNotContain("annabel", "bobby", "E-4711");
+                    .contains("IDEMPOTENT-886", "shared = true", "includePrincipal = true", ":380", "only a status")
+                    .doesNotContain("annabel", "bobby", "E-4711", "anonymous = ALLOW");
             assertThat(deployed.application().text("SELECT UTF8TOSTRING(result) FROM idempotency_reservation"))
                     .contains("receipt")
                     .doesNotContain("annabel");

@@ -19,10 +19,12 @@ import io.idempotent.AnonymousAccess;
 import io.idempotent.Idempotent;
 import io.idempotent.jaxrs.fixtures.RunningServer;
 import io.idempotent.jaxrs.fixtures.TestLogin;
+import io.idempotent.testing.LogBook;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.idempotent.jaxrs.fixtures.AbstractHttpTest.problem;
@@ -69,6 +71,22 @@ class BeanCallersTest {
         @Path("open")
         public String issueToGuests(String month) {
             return statements.issueToGuests(month);
+        }
+
+        @POST
+        @Path("resource")
+        @Transactional
+        @Idempotent(name = "resource-statement", key = "#{month}")
+        public String issueItself(String month) {
+            return UUID.randomUUID().toString();
+        }
+
+        @POST
+        @Path("open-resource")
+        @Transactional
+        @Idempotent(name = "open-resource-statement", key = "#{month}", anonymous = AnonymousAccess.ALLOW)
+        public String issueItselfToGuests(String month) {
+            return UUID.randomUUID().toString();
         }
     }
 
@@ -126,6 +144,26 @@ class BeanCallersTest {
         assertThat(text(post("open", month, TestLogin.HEADER, "ann"))).isEqualTo(first);
         assertThat(problem(post("open", month + "-2", AUTHORIZATION, "Bearer first")))
                 .isEqualTo("not-allowed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "plain, only a status, anonymous = ALLOW",
+        "resource, anonymous = ALLOW, only a status",
+        "open-resource, includePrincipal = true, anonymous = ALLOW"
+    })
+    void rejection_namesOnlyTheRemediesThatFitTheMethod(String path, String fitting, String unfitting)
+            throws Exception {
+        post(path, month, TestLogin.HEADER, "ann");
+
+        try (LogBook log = LogBook.open()) {
+            assertThat(problem(post(path, month, "X-Guest", "yes"))).isEqualTo("not-allowed");
+            assertThat(log.warnings())
+                    .singleElement()
+                    .asString()
+                    .contains("IDEMPOTENT-886", fitting)
+                    .doesNotContain(unfitting);
+        }
     }
 
     private static HttpResponse<byte[]> post(String path, String month, String header, String value) throws Exception {
