@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 
 import io.idempotent.KeyInvalidException;
 import io.idempotent.spi.Digest;
+import io.idempotent.spi.Fingerprint;
 
 /** The idempotency key of the current JAX-RS request, for the bean methods that the request calls. Thread-safe. */
 public interface RequestKey {
@@ -49,6 +50,16 @@ public interface RequestKey {
 
     /** Returns whether the application has read the header itself, and has made its value a part of a key. */
     boolean isIn(String header, Predicate<String> isKeyPart);
+
+    /** Returns the fingerprint of the request, or empty if its body could not be compared. */
+    default Optional<Fingerprint> fingerprint() {
+        return Optional.empty();
+    }
+
+    /** Returns false if the resource method is {@code void}, and so passes no data to its client. */
+    default boolean hasResult() {
+        return true;
+    }
 
     /** Notes a call that uses the key. Returns false if the request has made that call before. */
     boolean addUse(Digest call);

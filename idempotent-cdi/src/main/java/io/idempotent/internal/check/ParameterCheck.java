@@ -4,23 +4,20 @@ package io.idempotent.internal.check;
 
 import java.lang.reflect.Parameter;
 import java.util.List;
-import java.util.stream.Stream;
 
 import io.idempotent.WhenSucceeded;
 import io.idempotent.internal.declaration.BeanMethod;
 import io.idempotent.internal.declaration.MethodParameters;
 import io.idempotent.internal.declaration.ProblemReport;
 import io.idempotent.internal.protocol.operation.Definition;
+import io.idempotent.internal.server.jpa.GeneratedIds;
 import io.idempotent.internal.support.settings.Message;
-import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.value.key.ContentParts;
 import io.idempotent.internal.value.key.KeyTemplate;
 import io.idempotent.internal.value.key.UnreadValues;
 
 /** Reports a method whose replay would look like a success, although it ignores a value of the call's arguments. */
 final class ParameterCheck {
-    private static final String GENERATED_VALUE = "jakarta.persistence.GeneratedValue";
-
     private ParameterCheck() {}
 
     static void check(BeanMethod method, Definition definition, KeyTemplate keys, ProblemReport check) {
@@ -61,7 +58,8 @@ final class ParameterCheck {
     private static void warnOfGeneratedIds(BeanMethod method, KeyTemplate keys, ProblemReport check) {
         List<Class<?>> types = method.parameterTypes().toList();
         List<Integer> entities = MethodParameters.withData(method).stream()
-                .filter(index -> hasGeneratedId(types.get(index)) && !keys.readsGeneratedId(index, types.get(index)))
+                .filter(index ->
+                        GeneratedIds.isDeclaredBy(types.get(index)) && !keys.readsGeneratedId(index, types.get(index)))
                 .toList();
         check.warnIf(
                 !entities.isEmpty(),
@@ -71,11 +69,5 @@ final class ParameterCheck {
                         + ", a duplicate would not get its generated id, because it does not run. Return the id or the"
                         + " entity, and let the caller use that result. Suppress this check if no caller reads an id"
                         + " that the method assigns");
-    }
-
-    private static boolean hasGeneratedId(Class<?> type) {
-        return Stream.concat(DeclaredTypes.fieldsBelowJdk(type), DeclaredTypes.methodsInHierarchy(type))
-                .flatMap(member -> Stream.of(member.getAnnotations()))
-                .anyMatch(annotation -> annotation.annotationType().getName().equals(GENERATED_VALUE));
     }
 }

@@ -84,8 +84,13 @@ class WrittenFormatsTest {
 
     @Test
     void digestsAndFingerprints_ofRequestsAndPayloads_areUnchanged() {
-        assertUnchanged(columns -> String.join(
-                " ", columns.getString("state"), hex(columns, "fingerprint"), hex(columns, "fingerprint_by_name")));
+        assertUnchanged(columns ->
+                String.join(" ", columns.getString("state"), hex(columns, "fingerprint"), secondFingerprint(columns)));
+    }
+
+    /** A service method stores its request's fingerprint there. The last release then compares only the first one. */
+    private static String secondFingerprint(JsonObject columns) {
+        return columns.getString("operation").equals("transfer-service") ? "" : hex(columns, "fingerprint_by_name");
     }
 
     @Test

@@ -45,7 +45,7 @@ record RequestKeys(Supplier<Optional<RequestSender>> sender, String defaultHeade
         if (definition.isLock() || definition.hasPeriod()) {
             return KeyUse.NONE;
         }
-        RequestKey request = currentKey().orElse(RequestKey.NONE);
+        RequestKey request = current();
         if (definition.takesCallersKey()) {
             return new KeyUse(!request.addUse(call.digest()), request::markReplayed);
         }
@@ -56,6 +56,10 @@ record RequestKeys(Supplier<Optional<RequestSender>> sender, String defaultHeade
     /** Names the place of an operation's only key part, as a {@code KeyInvalidException} does. */
     String describeSource(Definition definition) {
         return definition.type().isFromArguments() ? "number 1" : RequestKey.PLACE + headerOf(definition);
+    }
+
+    RequestKey current() {
+        return currentKey().orElse(RequestKey.NONE);
     }
 
     private Optional<RequestKey> currentKey() {

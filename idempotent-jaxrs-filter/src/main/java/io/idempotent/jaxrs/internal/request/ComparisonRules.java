@@ -37,9 +37,20 @@ public record ComparisonRules(
             ignored(annotation).forEach(field -> fields.putIfAbsent(field, false));
             Collections.addAll(ignoredBodyFields, annotation.ignoredFields());
         }
+        return of(fields, ignoredBodyFields);
+    }
+
+    private static ComparisonRules of(NavigableMap<HeaderOrCookie, Boolean> fields, Set<String> ignoredBodyFields) {
         List<HeaderOrCookie> compared =
                 fields.keySet().stream().filter(fields::get).toList();
         return new ComparisonRules(Collections.unmodifiableSortedMap(fields), compared, Set.copyOf(ignoredBodyFields));
+    }
+
+    /** Returns rules that also compare these headers and cookies, except those that an annotation ignores. */
+    ComparisonRules alsoComparing(Stream<HeaderOrCookie> further) {
+        NavigableMap<HeaderOrCookie, Boolean> all = new TreeMap<>(fields);
+        further.forEach(field -> all.putIfAbsent(field, true));
+        return of(all, ignoredBodyFields);
     }
 
     /**

@@ -62,11 +62,19 @@ public final class SpooledBody implements AutoCloseable {
      * @throws IOException if the temporary file cannot be written
      */
     public static Optional<SpooledBody> read(InputStream body, long limit) throws IOException {
-        byte[] beginning = readNext(body, (int) Math.min(IN_MEMORY, limit) + 1);
-        if (beginning.length > limit) {
+        SpooledBody buffered = readBeginning(body, limit);
+        if (buffered.size() > limit) {
+            buffered.close();
             return Optional.empty();
         }
-        return beginning.length <= IN_MEMORY ? Optional.of(of(beginning)) : spoolToDisk(beginning, body, limit);
+        return Optional.of(buffered);
+    }
+
+    /** Reads a stream until it ends or exceeds the limit. The bytes that are not buffered stay in the stream. */
+    static SpooledBody readBeginning(InputStream body, long limit) throws IOException {
+        byte[] beginning = readNext(body, (int) Math.min(IN_MEMORY, limit) + 1);
+        boolean staysInMemory = beginning.length <= IN_MEMORY || beginning.length > limit;
+        return staysInMemory ? of(beginning) : spoolToDisk(beginning, body, limit);
     }
 
     private static SpooledBody of(byte[] content) {
@@ -81,38 +89,31 @@ public final class SpooledBody implements AutoCloseable {
         }
     }
 
-    private static Optional<SpooledBody> spoolToDisk(byte[] beginning, InputStream body, long limit)
-            throws IOException {
+    private static SpooledBody spoolToDisk(byte[] beginning, InputStream body, long limit) throws IOException {
         FileChannel file = createTemporaryFile();
-        boolean isWhole = false;
         try {
-            isWhole = copy(beginning, body, file, limit);
-        } finally {
-            if (!isWhole) {
-                file.close();
-            }
+            copy(beginning, body, file, limit);
+        } catch (IOException | RuntimeException | Error failure) {
+            file.close();
+            throw failure;
         }
-        return isWhole ? Optional.of(new SpooledBody(new byte[0], Optional.of(file), false)) : Optional.empty();
+        return new SpooledBody(new byte[0], Optional.of(file), false);
     }
 
-    /**
-     * Copies {@code beginning} and the rest of the body to the file. It stops and returns false as soon as the limit is
-     * exceeded, and returns true if the whole body was copied.
-     */
-    static boolean copy(byte[] beginning, InputStream body, WritableByteChannel file, long limit) throws IOException {
+    /** Copies {@code beginning} and the rest of the body to the file. It stops after the piece that exceeds the limit. */
+    static void copy(byte[] beginning, InputStream body, WritableByteChannel file, long limit) throws IOException {
         long left = limit;
         for (byte[] piece = beginning; piece.length > 0; piece = readNext(body, PIECE)) {
-            left -= piece.length;
-            if (left < 0) {
-                return false;
-            }
             ByteBuffer bytes = ByteBuffer.wrap(piece);
             // A channel may write fewer bytes than it is given, for example if the disk is nearly full.
             while (bytes.hasRemaining()) {
                 file.write(bytes);
             }
+            left -= piece.length;
+            if (left < 0) {
+                return;
+            }
         }
-        return true;
     }
 
     /**

@@ -26,18 +26,19 @@ class SpooledBodyTest {
         byte[] beginning = "beginning".getBytes(StandardCharsets.US_ASCII);
         byte[] rest = " and rest".getBytes(StandardCharsets.US_ASCII);
 
-        assertThat(SpooledBody.copy(beginning, new ByteArrayInputStream(rest), file, 100))
-                .isTrue();
+        SpooledBody.copy(beginning, new ByteArrayInputStream(rest), file, 100);
+
         assertThat(file.taken.toString(StandardCharsets.US_ASCII)).isEqualTo("beginning and rest");
     }
 
     @Test
-    void bodyAboveTheLimit_isNotWritten() throws Exception {
+    void bodyAboveTheLimit_isLeftInItsStream() throws Exception {
         Sparing file = new Sparing();
+        ByteArrayInputStream rest = new ByteArrayInputStream(new byte[100_000]);
 
-        assertThat(SpooledBody.copy(new byte[10], new ByteArrayInputStream(new byte[10]), file, 15))
-                .isFalse();
-        assertThat(file.taken.size()).isEqualTo(10);
+        SpooledBody.copy(new byte[10], rest, file, 15);
+
+        assertThat(file.taken.size()).isBetween(16, 10_000).isEqualTo(100_010 - rest.available());
     }
 
     /** A folder cannot be opened either. */
