@@ -7,11 +7,10 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.ext.Provider;
 
-import io.idempotent.jaxrs.RepeatableProvider;
 
 /**
- * Lets a page from another origin send a key, and see that a response is a replay. The filter is repeatable because it
- * only adds headers, so the commit can store each response.
+ * Lets a page from another origin send a key, and see that a response is a replay. The library sees that this filter
+ * only sets headers, so the commit can store each response.
  *
  * <p>Only one-time tokens need {@code X-Requested-With}. That header protects against CSRF, so allow it only for
  * origins that you trust.
@@ -23,7 +22,6 @@ import io.idempotent.jaxrs.RepeatableProvider;
  * {@code quarkus.http.cors.exposed-headers} instead of writing a filter.
  */
 @Provider
-@RepeatableProvider
 public class Cors implements ContainerResponseFilter {
     private static final String SHOP = "https://shop.example";
 

@@ -116,8 +116,8 @@ class OpaqueProvidersTest {
                 .filteredOn(message -> message.contains("is not declared repeatable"))
                 .allSatisfy(message -> assertThat(message).contains("@RepeatableProvider", "repeatable-providers"))
                 .map(message -> message.replaceFirst(".*\\.(\\w+) is not declared.*", "$1"))
-                .contains("Blanking", "MaskingFilter", "MaskingInterceptor", "Cors", "Gzip")
-                .doesNotContain("Audit", "ListedAudit")
+                .contains("Blanking", "MaskingFilter", "MaskingInterceptor", "Gzip")
+                .doesNotContain("Audit", "ListedAudit", "Cors")
                 .doesNotHaveDuplicates();
     }
 

@@ -20,7 +20,8 @@ import io.idempotent.jaxrs.internal.platform.Runtimes;
 
 /**
  * Tells the application's classes from those of the platform, and finds out which of them are declared with
- * {@link RepeatableProvider}. Only that declaration shows that a provider does the same in a replay. Thread-safe.
+ * {@link RepeatableProvider}. Only that declaration shows that a provider does the same in a replay, unless it is a
+ * {@link HeaderFilter}. Thread-safe.
  */
 public final class Declarations {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
@@ -68,7 +69,8 @@ public final class Declarations {
 
     private boolean isDeclared(Class<?> type) {
         return type.isAnnotationPresent(RepeatableProvider.class)
-                || bridge.repeatableProviders().contains(nameOf(type));
+                || bridge.repeatableProviders().contains(nameOf(type))
+                || HeaderFilter.isProved(type);
     }
 
     private void report(Class<?> provider) {

@@ -52,6 +52,8 @@ public final class Payroll {
     static class HeaderFilter implements ContainerResponseFilter {
         @Override
         public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+            // With this call, the library cannot prove that the filter only sets headers.
+            request.setProperty("filtered", true);
             response.getHeaders().add("X-Office", "north");
         }
     }

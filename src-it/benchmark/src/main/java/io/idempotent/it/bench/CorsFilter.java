@@ -7,13 +7,15 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.ext.Provider;
 
-/** Allows one origin, and only adds headers. */
+/** Allows one origin, and is repeatable only if it is declared so. */
 @Provider
 public class CorsFilter implements ContainerResponseFilter {
     static final String ORIGIN = "https://shop.example";
 
     @Override
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+        // With this call, the library cannot prove that the filter only sets headers.
+        request.setProperty("filtered", true);
         response.getHeaders().add("Vary", "Origin");
         if (ORIGIN.equals(request.getHeaderString("Origin"))) {
             response.getHeaders().putSingle("Access-Control-Allow-Origin", ORIGIN);

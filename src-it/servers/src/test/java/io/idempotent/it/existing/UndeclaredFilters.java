@@ -17,6 +17,8 @@ public final class UndeclaredFilters {
     public static class PublicHeader implements ContainerResponseFilter {
         @Override
         public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+            // With this call, the library cannot prove that the filter only sets headers.
+            request.setProperty("filtered", true);
             response.getHeaders().add("X-Audience", "public");
         }
     }
@@ -24,6 +26,8 @@ public final class UndeclaredFilters {
     public static class InternalHeader implements ContainerResponseFilter {
         @Override
         public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+            // With this call, the library cannot prove that the filter only sets headers.
+            request.setProperty("filtered", true);
             response.getHeaders().add("X-Audience", "internal");
         }
     }

@@ -67,6 +67,8 @@ public final class Results {
     public static class Cors implements ContainerResponseFilter {
         @Override
         public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+            // With this call, the library cannot prove that the filter only sets headers.
+            request.setProperty("filtered", true);
             response.getHeaders().putSingle("Access-Control-Allow-Origin", "*");
         }
     }
