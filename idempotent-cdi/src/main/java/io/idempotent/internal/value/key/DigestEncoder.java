@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.ObjIntConsumer;
 
 import io.idempotent.internal.support.types.NotThreadSafe;
 import io.idempotent.internal.value.key.Form.Layout;
@@ -46,25 +47,34 @@ public final class DigestEncoder {
     /** The size up to which the buffer of a hashing encoder grows. */
     private static final int CHUNK = 4096;
 
-    /** Takes the bytes whenever the buffer is full. Without it, the buffer grows. */
     private final @Nullable MessageDigest function;
+
+    /** Takes the bytes whenever the buffer is full. Without it, the buffer grows. */
+    private final @Nullable ObjIntConsumer<byte[]> sink;
 
     private byte[] content = new byte[FIRST_CAPACITY];
     private int length;
 
-    private DigestEncoder(@Nullable MessageDigest function) {
+    private DigestEncoder(@Nullable MessageDigest function, @Nullable ObjIntConsumer<byte[]> sink) {
         this.function = function;
+        this.sink = sink;
     }
 
     /** Returns an encoder that streams into a hash, and ends with {@link #sha256}. */
     static DigestEncoder hashing() {
         MessageDigest spare = SPARE.getAndSet(null);
-        return new DigestEncoder(spare == null ? newFunction() : spare);
+        MessageDigest function = spare == null ? newFunction() : spare;
+        return new DigestEncoder(function, (bytes, length) -> function.update(bytes, 0, length));
+    }
+
+    /** Returns an encoder that passes on its buffer and the number of its bytes, and ends with {@link #flush}. */
+    static DigestEncoder streaming(ObjIntConsumer<byte[]> sink) {
+        return new DigestEncoder(null, sink);
     }
 
     /** Returns an encoder that retains all bytes, and ends with {@link #toArray}. */
     static DigestEncoder collecting() {
-        return new DigestEncoder(null);
+        return new DigestEncoder(null, null);
     }
 
     /**
@@ -246,13 +256,17 @@ public final class DigestEncoder {
         if (length + more <= content.length) {
             return;
         }
-        if (function != null && length + more > CHUNK) {
-            function.update(content, 0, length);
-            length = 0;
+        if (sink != null && length + more > CHUNK) {
+            flush();
         }
         if (length + more > content.length) {
             content = Arrays.copyOf(content, Math.max(length + more, 2 * content.length));
         }
+    }
+
+    void flush() {
+        Objects.requireNonNull(sink).accept(content, length);
+        length = 0;
     }
 
     /** Returns the bytes of a {@linkplain #collecting collecting} encoder. */
@@ -262,8 +276,8 @@ public final class DigestEncoder {
 
     /** Returns the hash of a {@linkplain #hashing hashing} encoder, which must not be used again. */
     byte[] sha256() {
-        Objects.requireNonNull(function).update(content, 0, length);
-        byte[] hash = function.digest();
+        flush();
+        byte[] hash = Objects.requireNonNull(function).digest();
         SPARE.lazySet(function);
         return hash;
     }

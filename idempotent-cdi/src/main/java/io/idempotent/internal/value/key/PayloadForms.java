@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import javax.xml.datatype.XMLGregorianCalendar;
 
@@ -35,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NotThreadSafe
 final class PayloadForms {
-    /** Once a list or map has this many values, its further members are not retained. */
+    /** Once a collection or map has this many values, its further members are not retained. */
     private static final int MAX_RETAINED_VALUES = 20_000;
 
     /**
@@ -270,7 +269,12 @@ final class PayloadForms {
         }
         PayloadPosition naming = position.namingRecords();
         if (value instanceof Set<?> set) {
-            return encodeUnordered(Structure.SET, set, element -> encodeValue(element, naming.inside("")));
+            @Nullable Object[] elements = toArray(set);
+            return encodeMembers(
+                    Structure.SET,
+                    elements.length,
+                    List.of(),
+                    index -> encodeValue(elements[index], naming.inside("")));
         }
         if (value instanceof Collection<?> others) {
             return encodeSequence(toArray(others), naming.inside(""));
@@ -354,26 +358,25 @@ final class PayloadForms {
         IntFunction<Form> element = array instanceof Object[] references
                 ? index -> encodeValue(references[index], position)
                 : index -> encodeValue(Array.get(array, index), position);
-        return encodeOrdered(Structure.SEQUENCE, Array.getLength(array), List.of(), element);
+        return encodeMembers(Structure.SEQUENCE, Array.getLength(array), List.of(), element);
     }
 
     private Form encodeMap(Map<?, ?> map, PayloadPosition position) {
         if (rules == Rules.CONTENT || !map.keySet().stream().allMatch(CharSequence.class::isInstance)) {
-            return encodeUnordered(
-                    Structure.PAIRS, map.entrySet(), entry -> encodePair(entry, position.namingRecords()));
+            return encodePairs(map, position.namingRecords());
         }
         TreeMap<String, @Nullable Object> sorted = new TreeMap<>();
         map.forEach((key, value) -> sorted.put(key.toString(), value));
         List<String> keys = List.copyOf(sorted.keySet());
         @Nullable Object[] values = sorted.values().toArray();
-        return encodeOrdered(Structure.MAP, keys.size(), keys, index -> {
+        return encodeMembers(Structure.MAP, keys.size(), keys, index -> {
             String hashOfKey = Integer.toString(keys.get(index).hashCode());
             return encodeValue(values[index], position.inside(hashOfKey));
         });
     }
 
     /** A member that refers to an enclosing object is always retained, because it cannot be read again by itself. */
-    private Form encodeOrdered(char tag, int size, List<String> names, IntFunction<Form> encodeMember) {
+    private Form encodeMembers(char tag, int size, List<String> names, IntFunction<Form> encodeMember) {
         Structure structure = new Structure(tag, size, names, encodeMember);
         long retainsUntil = shared.valuesRead() + MAX_RETAINED_VALUES;
         for (int index = 0; index < size; index++) {
@@ -388,17 +391,18 @@ final class PayloadForms {
         return structure;
     }
 
-    /** Encodes a map entry as a list of two elements, the key and the value. */
-    private Form encodePair(Map.Entry<?, ?> entry, PayloadPosition position) {
-        Form key = encodeValue(entry.getKey(), position.inside("key"));
-        Form value = encodeValue(entry.getValue(), position.inside("value"));
-        return Structure.of(Structure.SEQUENCE, List.of(), List.of(key, value));
-    }
-
-    /** All members are retained, because they have to be sorted. */
-    private static <T extends @Nullable Object> Form encodeUnordered(
-            char tag, Collection<T> members, Function<T, Form> encodeMember) {
-        Structure.requireCount(members.size());
-        return Structure.of(tag, List.of(), members.stream().map(encodeMember).toList());
+    /** Encodes each entry of a map as a list of two elements, the key and the value. */
+    private Form encodePairs(Map<?, ?> map, PayloadPosition position) {
+        List<@Nullable Object> keys = new ArrayList<>(Structure.requireCount(map.size()));
+        List<@Nullable Object> values = new ArrayList<>(map.size());
+        map.forEach((key, value) -> {
+            keys.add(key);
+            values.add(value);
+        });
+        return encodeMembers(Structure.PAIRS, keys.size(), List.of(), index -> {
+            Form key = encodeValue(keys.get(index), position.inside("key"));
+            Form value = encodeValue(values.get(index), position.inside("value"));
+            return Structure.of(Structure.SEQUENCE, List.of(), List.of(key, value));
+        });
     }
 }

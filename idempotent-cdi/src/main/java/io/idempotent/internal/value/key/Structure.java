@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The form of an object, a collection or a map. It refers to the forms of its members instead of copying their bytes.
- * The members of a long list or map are only measured, and are read again when they are written.
+ * The members of a long collection or map are only measured, and are read again when they are sorted or written.
  */
 @NotThreadSafe
 final class Structure implements Form {
@@ -156,6 +156,9 @@ final class Structure implements Form {
     }
 
     private int[] sort(Layout layout) {
+        if (count > EncodingOrder.FEW && Arrays.asList(members).contains(null)) {
+            return EncodingOrder.of(count, this::member, layout);
+        }
         Comparator<Integer> comparator = tag == OBJECT
                 ? (one, other) -> Utf8.compare(names.get(one), names.get(other))
                 : (one, other) -> Form.compare(member(one), member(other), layout);
