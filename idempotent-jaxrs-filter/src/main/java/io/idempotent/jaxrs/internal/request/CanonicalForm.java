@@ -5,6 +5,7 @@ package io.idempotent.jaxrs.internal.request;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.List;
 
 /**
  * Decides how much of a body's canonical string is written out. The <em>whole</em> form has every value. The
@@ -42,18 +43,30 @@ record CanonicalForm(int longestValue, int longestSequence, int mostHeld) {
     /** No value begins with {@code #}, and each hash has the same length, so a hash cannot be taken for a value. */
     private static void condenseAbove(int longest, StringBuilder canonical, int start) {
         if (canonical.length() - start > longest) {
-            byte[] hash = hash(canonical.substring(start));
-            canonical.setLength(start);
-            canonical.append('#').append(new String(hash, StandardCharsets.ISO_8859_1));
+            replaceWithHash(canonical, start, List.of());
         }
+    }
+
+    /** Replaces the end of the canonical string with the hash that it would have if the pieces were appended. */
+    static void replaceWithHash(StringBuilder canonical, int start, List<String> pieces) {
+        MessageDigest digest = RequestFingerprint.sha256();
+        update(digest, canonical.substring(start));
+        pieces.forEach(piece -> update(digest, piece));
+        canonical.setLength(start);
+        canonical.append('#').append(new String(digest.digest(), StandardCharsets.ISO_8859_1));
+    }
+
+    static byte[] hash(String canonical) {
+        MessageDigest digest = RequestFingerprint.sha256();
+        update(digest, canonical);
+        return digest.digest();
     }
 
     /**
      * Hashes the string's UTF-16 code units directly. Encoding it in a charset would replace all unmappable characters
      * with the same byte, so different strings could get the same hash.
      */
-    static byte[] hash(String canonical) {
-        MessageDigest digest = RequestFingerprint.sha256();
+    private static void update(MessageDigest digest, String canonical) {
         char[] piece = new char[Math.min(canonical.length(), HASHED_AT_ONCE)];
         ByteBuffer bytes = ByteBuffer.allocate(piece.length * Character.BYTES);
         for (int from = 0; from < canonical.length(); from += piece.length) {
@@ -63,6 +76,5 @@ record CanonicalForm(int longestValue, int longestSequence, int mostHeld) {
             bytes.asCharBuffer().put(piece, 0, count);
             digest.update(bytes.array(), 0, count * Character.BYTES);
         }
-        return digest.digest();
     }
 }

@@ -28,6 +28,8 @@ final class FormFields {
     /** The most characters of one encoded field, which is read into memory as a whole. */
     private static final int LONGEST_FIELD = 16 * 1024 * 1024;
 
+    private static final int PIECE = 8 * 1024;
+
     private FormFields() {}
 
     /**
@@ -39,12 +41,16 @@ final class FormFields {
         long held = 0;
         do {
             String field = text.readWhile(next -> next != '&', LONGEST_FIELD);
-            int end = field.indexOf('=');
-            Optional<String> name = decode(end < 0 ? field : field.substring(0, end), charset);
+            int equals = field.indexOf('=');
+            int end = equals < 0 ? field.length() : equals;
+            Optional<String> name = decodeInPieces(field, 0, end, charset)
+                    .filter(pieces -> lengthOf(pieces) <= form.mostHeld())
+                    .map(pieces -> String.join("", pieces));
             if (field.isEmpty() || name.filter(ignored::contains).isPresent()) {
                 continue;
             }
-            Optional<String> value = decode(end < 0 ? "" : field.substring(end + 1), charset);
+            Optional<List<String>> value = decodeInPieces(field, end + 1, field.length(), charset)
+                    .filter(pieces -> lengthOf(pieces) <= form.mostHeld() || lengthOf(pieces) > form.longestValue());
             if (name.isEmpty() || value.isEmpty()) {
                 return Optional.empty();
             }
@@ -54,16 +60,48 @@ final class FormFields {
     }
 
     /** Adds a value to its field, and returns by how many characters the fields have grown. */
-    private static int add(Map<String, StringBuilder> fields, String name, String value, CanonicalForm form) {
+    private static int add(Map<String, StringBuilder> fields, String name, List<String> value, CanonicalForm form) {
         StringBuilder values = fields.computeIfAbsent(name, added -> new StringBuilder());
         int before = values.isEmpty() ? 0 : name.length() + values.length();
-        values.append('=').append(value.length()).append(':').append(value);
-        form.condenseValue(values, 0);
-        if (values.length() < value.length()) {
-            // The builder would otherwise retain the memory of the value that its hash has replaced.
-            values.trimToSize();
+        int length = lengthOf(value);
+        values.append('=').append(length).append(':');
+        if (length > form.longestValue()) {
+            CanonicalForm.replaceWithHash(values, 0, value);
+        } else {
+            value.forEach(values::append);
+            form.condenseValue(values, 0);
         }
         return name.length() + values.length() - before;
+    }
+
+    /** Decodes a part of a field piece by piece, so that a long value is never copied as a whole. */
+    private static Optional<List<String>> decodeInPieces(String field, int from, int to, Charset charset) {
+        List<String> pieces = new ArrayList<>();
+        int start = from;
+        while (start < to) {
+            int end = Math.min(to, start + PIECE);
+            while (end < to && isAmongEscapes(field, end)) {
+                end++;
+            }
+            Optional<String> piece = decode(field.substring(start, end), charset);
+            if (piece.isEmpty()) {
+                return Optional.empty();
+            }
+            pieces.add(piece.get());
+            start = end;
+        }
+        return Optional.of(pieces);
+    }
+
+    /** Consecutive escapes can form one character, so no piece may begin inside an escape or between two. */
+    private static boolean isAmongEscapes(String field, int index) {
+        return field.charAt(index - 1) == '%'
+                || field.charAt(index - 2) == '%'
+                || (field.charAt(index - 3) == '%' && field.charAt(index) == '%');
+    }
+
+    private static int lengthOf(List<String> pieces) {
+        return pieces.stream().mapToInt(String::length).sum();
     }
 
     private static String join(Map<String, StringBuilder> fields) {

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.CharBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
@@ -64,11 +66,14 @@ final class TextCursor {
         if (buffer.hasRemaining()) {
             return beginning;
         }
-        StringBuilder run = new StringBuilder(beginning);
+        // A growing builder would need up to three times the memory of these pieces.
+        List<String> pieces = new ArrayList<>(List.of(beginning));
+        int left = most - beginning.length();
         while (!buffer.hasRemaining() && refill()) {
-            run.append(readBuffered(accepts, most - run.length()));
+            pieces.add(readBuffered(accepts, left));
+            left -= pieces.getLast().length();
         }
-        return run.toString();
+        return String.join("", pieces);
     }
 
     private String readBuffered(IntPredicate accepts, int most) {
