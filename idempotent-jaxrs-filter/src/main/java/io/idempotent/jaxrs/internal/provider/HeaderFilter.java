@@ -39,7 +39,7 @@ import jakarta.ws.rs.container.ContainerResponseFilter;
  * constants, so the resource method cannot leave it a flag. A filter that does anything else is not proved, however
  * harmless it is. Do not let the list grow by reasoning about what other code does.
  */
-final class HeaderFilter {
+public final class HeaderFilter {
     private static final Pattern CALLS = Pattern.compile("""
               jakarta/ws/rs/container/ContainerRequestContext  \\.(getHeaderString|getHeaders|getMethod|getUriInfo)
             | jakarta/ws/rs/container/ContainerResponseContext \\.(getHeaderString|getHeaders|getStatus)
@@ -68,7 +68,7 @@ final class HeaderFilter {
         this.file = file;
     }
 
-    static boolean isProved(Class<?> type) {
+    public static boolean isProved(Class<?> type) {
         if (!ContainerResponseFilter.class.isAssignableFrom(type)) {
             return false;
         }

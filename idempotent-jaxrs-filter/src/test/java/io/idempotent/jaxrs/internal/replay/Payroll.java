@@ -38,6 +38,23 @@ public final class Payroll {
         return CompletableFuture.completedFuture(pay());
     }
 
+    Object[] mentionRecords() {
+        return new Object[] {new Bonus(1), new Refund(1), new Fine(1)};
+    }
+
+    public record Bonus(int bonus) {}
+
+    public record Refund(int amount) {}
+
+    public record Fine(int amount) {}
+
+    static class Cors implements ContainerResponseFilter {
+        @Override
+        public void filter(ContainerRequestContext request, ContainerResponseContext response) {
+            response.getHeaders().add("Access-Control-Allow-Origin", "*");
+        }
+    }
+
     public static class Payslip {
         public int salary = 60;
     }

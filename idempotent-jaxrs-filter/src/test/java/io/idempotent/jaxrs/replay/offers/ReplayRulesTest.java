@@ -8,6 +8,7 @@ import java.util.UUID;
 import jakarta.ws.rs.core.StreamingOutput;
 
 import io.idempotent.jaxrs.fixtures.OneRuntime;
+import io.idempotent.jaxrs.internal.replay.EarlierRecordRules;
 import io.idempotent.jaxrs.internal.replay.ExchangeRules;
 import io.idempotent.jaxrs.internal.replay.ProviderRules;
 import io.idempotent.jaxrs.internal.replay.ResponsePipeline;
@@ -38,6 +39,7 @@ class ReplayRulesTest
                 JavaCallerRules,
                 PlainResultRules,
                 ProviderRules,
+                EarlierRecordRules,
                 ExchangeRules {
     @BeforeAll
     static void start() throws Exception {
