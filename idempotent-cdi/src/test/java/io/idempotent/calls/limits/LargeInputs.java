@@ -7,11 +7,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 import jakarta.enterprise.util.TypeLiteral;
 import jakarta.json.Json;
@@ -31,6 +36,7 @@ import io.idempotent.testing.Allocations;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.TestDatabase;
+import org.assertj.core.api.ThrowingConsumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -88,6 +94,50 @@ public enum LargeInputs {
                             .run(() -> {}))
                     .isInstanceOf(KeyInvalidException.class)
                     .hasMessageContaining("256 MiB");
+        }
+    },
+
+    NUMBERED_LINES {
+        @Override
+        void check(Application application) throws Exception {
+            IdempotentOperation<Void> store =
+                    application.bean(Idempotency.class).operation("store").build();
+            record Item(String article, String name, int count, long cents) {}
+            assertCompared(
+                    store,
+                    "map",
+                    () -> LongStream.range(0, 300_000)
+                            .boxed()
+                            .collect(Collectors.toMap(id -> id, id -> new Item("A-" + id, "Item " + id, 1, id))));
+        }
+    },
+
+    /** The results are just below the default limit, as Base64, or far above it. */
+    CONCURRENT_RESULTS {
+        @Override
+        void check(Application application) throws Exception {
+            IdempotentOperation<Upload> invoice = application
+                    .bean(Idempotency.class)
+                    .operation("invoice", Upload.class)
+                    .build();
+            Upload pdf = new Upload("invoice.pdf", new byte[6 * MB]);
+            Upload tooLarge = new Upload("x".repeat(9 * MB), new byte[1]);
+
+            atOnce(key -> assertThat(invoice.key(key).call(() -> pdf)).isSameAs(pdf));
+            atOnce(key -> assertThat(invoice.key(key).call(() -> tooLarge).content().length)
+                    .isEqualTo(6 * MB));
+            atOnce(key -> assertThat(invoice.key(-1 - key).call(() -> tooLarge)).isSameAs(tooLarge));
+        }
+
+        private void atOnce(ThrowingConsumer<Integer> call) throws Exception {
+            try (ExecutorService threads = Executors.newFixedThreadPool(CALLERS)) {
+                List<Callable<Object>> calls = IntStream.range(0, CALLERS)
+                        .mapToObj(key -> Executors.callable(() -> call.accept(key)))
+                        .toList();
+                for (Future<Object> done : threads.invokeAll(calls)) {
+                    done.get();
+                }
+            }
         }
     },
 
@@ -156,6 +206,7 @@ public enum LargeInputs {
         }
     };
 
+    private static final int CALLERS = 8;
     private static final int MB = 1_000_000;
     private static final AtomicInteger OPERATIONS = new AtomicInteger();
 
@@ -182,7 +233,7 @@ public enum LargeInputs {
         System.exit(0);
     }
 
-    /** The default limit is 1 MiB. Omitting a result may allocate a small multiple of that, in several tries. */
+    /** The default limit is 8 MiB. Omitting a result may allocate a small multiple of that, in several tries. */
     private static <T> void assertOmitted(Idempotency idempotency, TypeLiteral<T> type, T result) {
         IdempotentOperation<T> export = idempotency
                 .operation("export-" + OPERATIONS.incrementAndGet(), type)
@@ -199,7 +250,7 @@ public enum LargeInputs {
                 .matches(rejection -> rejection.refusal() == Refusal.ANSWER_GONE);
         // Each of many small values leaves some garbage, so only the size of the heap bounds such a result.
         if (!(result instanceof long[] || (result instanceof List<?> list && list.size() > 1))) {
-            assertThat(allocated).as(type.getType().getTypeName()).isLessThan(20L * MB);
+            assertThat(allocated).as(type.getType().getTypeName()).isLessThan(100L * MB);
         }
     }
 

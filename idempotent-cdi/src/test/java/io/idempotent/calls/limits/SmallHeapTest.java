@@ -22,6 +22,8 @@ class SmallHeapTest {
     @CsvSource({
         "RESULTS, POSTGRESQL",
         "PAYLOADS, POSTGRESQL",
+        "NUMBERED_LINES, POSTGRESQL",
+        "CONCURRENT_RESULTS, POSTGRESQL",
         "BATCHES, POSTGRESQL",
         "BATCHES, MARIADB",
         "RECORDS, POSTGRESQL"

@@ -138,4 +138,9 @@ public interface StatementDialect {
     default <T> T writeApart(Session.Runner runner, Session.SqlFunction<Session, T> work) throws Exception {
         return runner.inNewTransaction(work);
     }
+
+    /** Returns the outcome, or only how its call has ended if the database would reject a statement of that size. */
+    default Bytes fitted(Session session, Bytes outcome) throws SQLException {
+        return outcome;
+    }
 }

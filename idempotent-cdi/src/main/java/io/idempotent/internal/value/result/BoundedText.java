@@ -39,6 +39,7 @@ final class BoundedText extends Writer {
         if (length > limit - text.length()) {
             throw new TooLarge(limit);
         }
+        ResultMemory.growTo(text.length() + length);
     }
 
     @Override

@@ -38,6 +38,7 @@ import io.idempotent.internal.store.sql.statement.Sql.Locks;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
 import io.idempotent.internal.store.sql.statement.TextEncoding;
 import io.idempotent.spi.Acquisition;
+import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Owner;
@@ -136,12 +137,6 @@ abstract class InnoDbDialect extends StandardDialect {
     private static final int LOCK_WAIT_TIMEOUT = 1205;
     private static final int LOCKED_NOW = 3572;
     private static final int ROW_CHANGED_SINCE_SNAPSHOT = 1020;
-
-    /**
-     * The number of bytes of {@code max_allowed_packet} that are set aside for everything but the result, in a
-     * statement that stores a result.
-     */
-    private static final int STATEMENT_BYTES = 8192;
 
     private final String idleTimeout;
     private final RowClaims rowClaims = new InnoDbRowClaims(this);
@@ -556,20 +551,13 @@ abstract class InnoDbDialect extends StandardDialect {
                         + " Switch that off.");
     }
 
-    /**
-     * Returns a warning if {@code max_allowed_packet} is too small for the largest result. The record of an HTTP
-     * request can hold the result twice, before and after the response filters. The drivers escape binary values, which
-     * can double that size again.
-     */
     @Override
     public Optional<String> resultLimit(Session session, int maxResult) throws SQLException {
-        long allowed = Long.parseLong(query(session.connection(), "SELECT @@SESSION.max_allowed_packet"));
-        long needed = 4L * maxResult + STATEMENT_BYTES;
-        return allowed >= needed
-                ? Optional.empty()
-                : Optional.of("is " + maxResult + " bytes, but the database's max_allowed_packet is " + allowed
-                        + ", so a large result or HTTP response cannot be stored, and its retries fail; raise max_allowed_packet to "
-                        + needed + " or lower idempotent.max-result to "
-                        + Math.max(1, (allowed - STATEMENT_BYTES) / 4));
+        return PacketLimit.of(session).warning(maxResult);
+    }
+
+    @Override
+    public Bytes fitted(Session session, Bytes outcome) throws SQLException {
+        return PacketLimit.fitted(session, outcome);
     }
 }
