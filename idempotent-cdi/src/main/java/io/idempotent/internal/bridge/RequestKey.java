@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 import io.idempotent.KeyInvalidException;
-import io.idempotent.spi.Digest;
 import io.idempotent.spi.Fingerprint;
 
 /** The idempotency key of the current JAX-RS request, for the bean methods that the request calls. Thread-safe. */
@@ -30,8 +29,8 @@ public interface RequestKey {
         }
 
         @Override
-        public boolean addUse(Digest call) {
-            return true;
+        public KeyUses uses() {
+            return new KeyUses();
         }
 
         @Override
@@ -61,8 +60,8 @@ public interface RequestKey {
         return true;
     }
 
-    /** Notes a call that uses the key. Returns false if the request has made that call before. */
-    boolean addUse(Digest call);
+    /** Returns the calls that the request has made with the key. */
+    KeyUses uses();
 
     /** Lets the response tell the client that it is a replay. */
     void markReplayed();

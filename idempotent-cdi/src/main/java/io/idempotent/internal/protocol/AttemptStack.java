@@ -4,6 +4,7 @@ package io.idempotent.internal.protocol;
 
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 
 import io.idempotent.spi.Digest;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +30,13 @@ public final class AttemptStack {
 
     /** Returns the innermost attempt with the given key that runs on the calling thread. */
     public Optional<Attempt> find(Digest digest) {
+        return find(attempt -> attempt.hold().digest().equals(digest));
+    }
+
+    /** Returns the innermost attempt that runs on the calling thread, and meets the condition. */
+    public Optional<Attempt> find(Predicate<Attempt> condition) {
         for (Frame frame = findTop(); frame != null; frame = frame.around()) {
-            if (frame.attempt().hold().digest().equals(digest)) {
+            if (condition.test(frame.attempt())) {
                 return Optional.of(frame.attempt());
             }
         }

@@ -19,6 +19,7 @@ import io.idempotent.internal.feature.batch.JointClaims;
 import io.idempotent.internal.feature.childkey.ChildKeys;
 import io.idempotent.internal.feature.datasource.SecondDatasource;
 import io.idempotent.internal.feature.http.EarlierRecords;
+import io.idempotent.internal.feature.http.EnclosedCalls;
 import io.idempotent.internal.feature.http.HttpDriver;
 import io.idempotent.internal.feature.http.KeyUseCheck;
 import io.idempotent.internal.feature.http.OverdueResponses;
@@ -136,6 +137,7 @@ public final class Drivers {
         admission = new HeldKeys(stack, admission);
         admission = jobs.oncePerTick(admission);
         admission = new KeyUseCheck(admission);
+        admission = new EnclosedCalls(stack, admission);
         admission = reporting.around(admission);
         admission = jobs.planned(admission);
         admission = SkipCheck.skipping(admission);

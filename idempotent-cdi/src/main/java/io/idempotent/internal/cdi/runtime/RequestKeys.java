@@ -39,18 +39,19 @@ record RequestKeys(Supplier<Optional<RequestSender>> sender, String defaultHeade
         return request.flatMap(key -> key.read(headerOf(operation.definition()), operation.name(), isOptional));
     }
 
-    /** Notes that a call is made, if its key is that of the request or has it as a part. */
-    KeyUse addUse(Call call, CallKey key) {
+    /** Connects a call with the current request, if its key is that of the request or has it as a part. */
+    KeyUse findUse(Call call, CallKey key) {
         Definition definition = call.definition();
         if (definition.isLock() || definition.hasPeriod()) {
             return KeyUse.NONE;
         }
         RequestKey request = current();
         if (definition.takesCallersKey()) {
-            return new KeyUse(!request.addUse(call.digest()), request::markReplayed);
+            return new KeyUse(Optional.of(request.uses()), request::markReplayed);
         }
-        boolean isRepeated = request.isIn(defaultHeader, key::hasPart) && !request.addUse(call.digest());
-        return isRepeated ? new KeyUse(true, KeyUse.NONE.onReplay()) : KeyUse.NONE;
+        return request.isIn(defaultHeader, key::hasPart)
+                ? new KeyUse(Optional.of(request.uses()), KeyUse.NONE.onReplay())
+                : KeyUse.NONE;
     }
 
     /** Names the place of an operation's only key part, as a {@code KeyInvalidException} does. */

@@ -55,7 +55,7 @@ public final class ServiceCalls {
             }
             use.onReplay().run();
         };
-        return call.by(call.caller(), new KeyUse(use.isRepeated(), onReplay));
+        return call.by(call.caller(), new KeyUse(use.ofRequest(), onReplay));
     }
 
     private static void reject(Operation operation) {

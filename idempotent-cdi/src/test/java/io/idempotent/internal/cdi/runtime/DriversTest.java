@@ -15,6 +15,7 @@ import io.idempotent.IdempotencyEvent;
 import io.idempotent.IdempotencyEvent.Outcome;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
+import io.idempotent.internal.bridge.KeyUses;
 import io.idempotent.internal.protocol.CallDriver.Caller;
 import io.idempotent.internal.protocol.StagedApplication;
 import io.idempotent.internal.protocol.StagedDatabase;
@@ -65,8 +66,8 @@ class DriversTest {
         database.isolationOfConnection = HIGHER;
     }
 
-    private static Call withKeyOfRequest(Call call, boolean isRepeated, Runnable onReplay) {
-        return call.by(call.caller(), new KeyUse(isRepeated, onReplay));
+    private static Call withKeyOfRequest(Call call, KeyUses request, Runnable onReplay) {
+        return call.by(call.caller(), new KeyUse(Optional.of(request), onReplay));
     }
 
     private static Schedule tickOfFragileTimer() {
@@ -152,21 +153,22 @@ class DriversTest {
     @Test
     void retryOfARequest_isToldOfItsReplay() throws Exception {
         AtomicBoolean isReplayed = new AtomicBoolean();
-        Call call = withKeyOfRequest(application.call(1), false, () -> isReplayed.set(true));
-        application.transactional(call, () -> "first");
+        Runnable onReplay = () -> isReplayed.set(true);
+        application.transactional(withKeyOfRequest(application.call(1), new KeyUses(), onReplay), () -> "first");
+        Call retry = withKeyOfRequest(application.call(1), new KeyUses(), onReplay);
         assertThat(isReplayed).isFalse();
 
-        assertThat(application.transactional(call, () -> "second")).isEqualTo("first");
+        assertThat(application.transactional(retry, () -> "second")).isEqualTo("first");
         assertThat(isReplayed).isTrue();
     }
 
     @Test
     void secondCallOfARequest_isRejectedInItsTransactionToo_andFiresItsEvent() throws Exception {
-        Call second = withKeyOfRequest(application.call(1), true, () -> {});
+        Call call = withKeyOfRequest(application.call(1), new KeyUses(), () -> {});
 
         application.inOwnTransaction(() -> {
-            application.plain(application.call(1), () -> "first");
-            return assertThatThrownBy(() -> application.plain(second, () -> "second"))
+            application.plain(call, () -> "first");
+            return assertThatThrownBy(() -> application.plain(call, () -> "second"))
                     .hasMessageContaining("called the operation twice");
         });
 
