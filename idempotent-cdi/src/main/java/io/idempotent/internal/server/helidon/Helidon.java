@@ -30,7 +30,7 @@ public final class Helidon {
 
     private Helidon() {}
 
-    private static boolean isPresent() {
+    public static boolean isPresent() {
         return ServerLookup.hasClass("io.helidon.microprofile.server.ServerCdiExtension");
     }
 
