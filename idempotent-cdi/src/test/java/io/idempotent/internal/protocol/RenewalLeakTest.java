@@ -70,7 +70,8 @@ class RenewalLeakTest {
             EventPublisher.NONE,
             Optional::empty,
             new StagedPools(),
-            /* seesEclipseLink= */ false);
+            /* seesEclipseLink= */ false,
+            /* evictJpaCaches= */ () -> {});
     private final Map<Owner, Stay> staying = new ConcurrentHashMap<>();
     private final RenewedStore store = new RenewedStore(backend.store());
 

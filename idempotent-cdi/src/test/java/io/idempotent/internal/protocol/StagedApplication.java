@@ -68,7 +68,8 @@ public final class StagedApplication {
             new EventPublisher(Optional.of(events::add), ticker),
             () -> joinedCalls,
             new StagedPools(),
-            /* seesEclipseLink= */ true);
+            /* seesEclipseLink= */ true,
+            /* evictJpaCaches= */ () -> {});
 
     public StagedApplication() {
         this.store = new StagedStore(ticker, transactions);

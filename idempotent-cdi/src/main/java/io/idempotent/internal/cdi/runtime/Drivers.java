@@ -24,6 +24,7 @@ import io.idempotent.internal.feature.http.HttpDriver;
 import io.idempotent.internal.feature.http.KeyUseCheck;
 import io.idempotent.internal.feature.http.OverdueResponses;
 import io.idempotent.internal.feature.job.Jobs;
+import io.idempotent.internal.feature.jpa.FreshEntities;
 import io.idempotent.internal.feature.jpa.JpaResults;
 import io.idempotent.internal.feature.lock.ApplicationPools;
 import io.idempotent.internal.feature.lock.IsolationRule;
@@ -88,6 +89,7 @@ public final class Drivers {
      * @param joinedCalls returns the calls of the transactional resource method that the calling thread serves, if any
      * @param pools knows the isolation level of the application's datasources
      * @param seesEclipseLink whether the application has EclipseLink
+     * @param evictJpaCaches evicts the shared caches of the application's persistence units
      */
     public Drivers(
             Supplier<Optional<Transaction>> transactions,
@@ -98,7 +100,8 @@ public final class Drivers {
             EventPublisher events,
             Supplier<Optional<JoinedCalls>> joinedCalls,
             ApplicationPools pools,
-            boolean seesEclipseLink) {
+            boolean seesEclipseLink,
+            Runnable evictJpaCaches) {
         UnreleasedKeys unreleased = new UnreleasedKeys(background, ticker);
         renewals.afterEachRound(unreleased::retry);
         WaitingLines lines = new WaitingLines(ticker);
@@ -127,6 +130,7 @@ public final class Drivers {
 
         Conclusion conclusion =
                 new AttemptStarter(renewals, recorder, ticker, stack, events, attempt -> follow(attempt, stages));
+        conclusion = new FreshEntities(evictJpaCaches, conclusion);
         conclusion = ChildKeys.unlessReused(recorder, conclusion);
         conclusion = jobs.pastOldRuns(store, conclusion);
 

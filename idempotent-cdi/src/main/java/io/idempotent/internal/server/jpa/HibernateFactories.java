@@ -50,11 +50,7 @@ public final class HibernateFactories {
             return ServerLookup.findClass("jakarta.persistence.EntityManagerFactory", modules.get(0))
                     .map(type -> new HibernateFactories(() -> beans.apply(type)));
         }
-        List<Map<?, ?>> registries = modules.stream()
-                .flatMap(module -> ServerLookup.findClass(MARKER, module).stream())
-                .distinct()
-                .flatMap(marker -> readRegistry(marker.getClassLoader()).stream())
-                .toList();
+        List<Map<?, ?>> registries = readRegistries(modules);
         if (registries.isEmpty()) {
             return Optional.empty();
         }
@@ -62,6 +58,14 @@ public final class HibernateFactories {
                 .flatMap(byId -> byId.values().stream())
                 .filter(factory -> mayBelongTo(modules, factory))
                 .toList()));
+    }
+
+    static List<Map<?, ?>> readRegistries(List<ClassLoader> modules) {
+        return modules.stream()
+                .flatMap(module -> ServerLookup.findClass(MARKER, module).stream())
+                .distinct()
+                .flatMap(marker -> readRegistry(marker.getClassLoader()).stream())
+                .toList();
     }
 
     public static Optional<Map<?, ?>> readRegistry(ClassLoader hibernate) {
@@ -114,7 +118,7 @@ public final class HibernateFactories {
      * a WildFly share one registry, and another application may close its factory while this one waits for its calls. One
      * common entity class proves nothing, because all applications share those of Envers and of the server's modules.
      */
-    private static boolean mayBelongTo(List<ClassLoader> modules, Object factory) {
+    static boolean mayBelongTo(List<ClassLoader> modules, Object factory) {
         try {
             Set<?> entities = (Set<?>) Product.call(Product.call(factory, "getMetamodel"), "getEntities");
             for (Object entity : entities) {
@@ -134,7 +138,7 @@ public final class HibernateFactories {
                 || canLoad(entity.getClassLoader(), HibernateFactories.class);
     }
 
-    private static boolean canLoad(ClassLoader loader, Class<?> type) {
+    static boolean canLoad(ClassLoader loader, Class<?> type) {
         return ServerLookup.findClass(type.getName(), loader).equals(Optional.of(type));
     }
 }
