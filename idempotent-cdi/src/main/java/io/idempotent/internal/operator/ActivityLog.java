@@ -35,6 +35,13 @@ public final class ActivityLog {
         LOG.log(System.Logger.Level.INFO, "Idempotent now also uses " + store);
     }
 
+    /** Logs that records were deleted together with the data that they describe. */
+    public static void deletedWithTables(int records) {
+        LOG.log(
+                System.Logger.Level.INFO,
+                "JPA has dropped the application's tables, so Idempotent has deleted its finished records: " + records);
+    }
+
     /** Logs the outcome of a call at DEBUG level. */
     public static void decided(IdempotencyEvent call) {
         LOG.log(

@@ -54,7 +54,7 @@ class SharedCacheTest {
         }
 
         @Transactional(rollbackOn = Exception.class)
-        @Idempotent(name = "job", payload = {}, period = "PT1H")
+        @Idempotent(name = "job", key = "stock", payload = {}, period = "PT1H")
         void job(Runnable work) {
             work.run();
         }

@@ -13,6 +13,9 @@ import io.idempotent.internal.check.changes.TakenNames;
 import io.idempotent.internal.feature.datasource.Datasource;
 import io.idempotent.internal.feature.datasource.Datasources;
 import io.idempotent.internal.feature.datasource.OneDatabase;
+import io.idempotent.internal.feature.datasource.OutlivedRecords;
+import io.idempotent.internal.feature.datasource.SchemaDrop;
+import io.idempotent.internal.feature.datasource.SchemaDropObserver;
 import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.server.ApplicationName;
 import io.idempotent.internal.store.sql.SqlStore;
@@ -26,6 +29,8 @@ import org.eclipse.microprofile.config.ConfigProvider;
 final class FirstUses {
     private final Datasources datasources;
     private final TakenNames names;
+    private final SchemaDropObserver observer;
+    private final OutlivedRecords outlived;
 
     /** The operations, each with the name of its class. */
     private final Map<Definition, String> operations = new ConcurrentHashMap<>();
@@ -33,16 +38,22 @@ final class FirstUses {
     /** The open databases, without those of tenants, which only a call for that tenant can reach. */
     private final Map<Datasource, SqlStore> open = new ConcurrentHashMap<>();
 
-    FirstUses(DeployedApplication application, Datasources datasources, Findings findings) {
+    /** Each database is examined once, even if it takes several tries to open it. */
+    private final Map<Datasource, SchemaDrop> drops = new ConcurrentHashMap<>();
+
+    FirstUses(DeployedApplication application, Stores stores, Findings findings) {
         Optional<String> name = ApplicationName.find(application.server(), ConfigProvider.getConfig());
-        this.datasources = datasources;
+        this.datasources = stores.datasources();
         this.names = new TakenNames(name, findings);
+        this.observer = new SchemaDropObserver(stores.cachedLookup(), application.modules());
+        this.outlived = new OutlivedRecords(name, findings);
     }
 
     void opened(SqlStore database) {
         Datasource datasource =
                 datasources.find(database.database().datasource()).orElseThrow();
         if (datasource.databases() instanceof OneDatabase) {
+            drops.computeIfAbsent(datasource, any -> observer.observe(database));
             open.put(datasource, database);
         }
         try {
@@ -77,5 +88,9 @@ final class FirstUses {
         Map<Definition, String> here = new HashMap<>(candidates);
         here.keySet().removeIf(definition -> !datasources.of(definition.name()).contains(datasource));
         names.check(database, here);
+        outlived.remove(
+                drops.getOrDefault(datasource, new SchemaDrop.None()),
+                database,
+                here.keySet().stream().map(Definition::name).sorted().toList());
     }
 }

@@ -24,8 +24,10 @@ public sealed interface JpaUnit permits UnitOfHibernate, UnitOfEclipseLink {
     /** Returns whether the unit is set to drop and create its tables at this start. The drop can still fail. */
     boolean dropsTables() throws ReflectiveOperationException;
 
-    /** Makes a provider that would wait for the unit's first use run its schema action now. */
-    default void start() throws ReflectiveOperationException {}
+    /** Returns false if the provider still waits for the unit's first use, and has not run its schema action. */
+    default boolean isStarted() throws ReflectiveOperationException {
+        return true;
+    }
 
     /** Returns the tables of the entities of a started unit, as they are written in SQL. */
     List<String> tables() throws ReflectiveOperationException;

@@ -120,7 +120,7 @@ final class PersistenceUnitFiles {
                         + " checked; correct the file"));
     }
 
-    private static byte[] read(URL file) throws IOException {
+    static byte[] read(URL file) throws IOException {
         try (InputStream content = file.openStream()) {
             return content.readAllBytes();
         }

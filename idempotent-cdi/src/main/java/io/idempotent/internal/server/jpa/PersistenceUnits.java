@@ -73,12 +73,24 @@ public final class PersistenceUnits {
 
     /** Returns whether the application has persistence units, and each is resource-local or connects by a URL. */
     public static boolean areAllOutsideJta(List<ClassLoader> modules) {
-        List<XmlElement> units = modules.stream()
+        List<XmlElement> units = readableUnits(modules).toList();
+        return !units.isEmpty() && units.stream().allMatch(unit -> isResourceLocal(unit) || connectsByUrl(unit));
+    }
+
+    /** Returns how many units with different names the descriptors declare, without the resource-local ones. */
+    public static long countJtaUnits(List<ClassLoader> modules) {
+        return readableUnits(modules)
+                .filter(unit -> !isResourceLocal(unit))
+                .map(unit -> unit.attribute("name"))
+                .distinct()
+                .count();
+    }
+
+    private static Stream<XmlElement> readableUnits(List<ClassLoader> modules) {
+        return modules.stream()
                 .flatMap(PersistenceUnitFiles::descriptors)
                 .flatMap(Optional::stream)
-                .flatMap(descriptor -> descriptor.descendants("persistence-unit"))
-                .toList();
-        return !units.isEmpty() && units.stream().allMatch(unit -> isResourceLocal(unit) || connectsByUrl(unit));
+                .flatMap(descriptor -> descriptor.descendants("persistence-unit"));
     }
 
     private static boolean connectsByUrl(XmlElement unit) {

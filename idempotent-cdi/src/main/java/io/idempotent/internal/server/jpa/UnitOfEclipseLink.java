@@ -4,7 +4,6 @@ package io.idempotent.internal.server.jpa;
 
 import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,16 +61,6 @@ record UnitOfEclipseLink(Object setup) implements JpaUnit {
                 && !"sql-script".equals(((Map<?, ?>) askInfo("getProperties")).get(OUTPUT));
     }
 
-    /** Does what the factory does for its first entity manager. */
-    @Override
-    public void start() throws ReflectiveOperationException {
-        if (!isStarted()) {
-            setup.getClass()
-                    .getMethod("deploy", ClassLoader.class, Map.class)
-                    .invoke(setup, loader(), new HashMap<>(properties()));
-        }
-    }
-
     @Override
     public List<String> tables() throws ReflectiveOperationException {
         Object platform = Product.call(session(), "getDatasourcePlatform");
@@ -99,7 +88,8 @@ record UnitOfEclipseLink(Object setup) implements JpaUnit {
         }
     }
 
-    private boolean isStarted() throws ReflectiveOperationException {
+    @Override
+    public boolean isStarted() throws ReflectiveOperationException {
         return (Boolean) Product.call(setup, "isDeployed");
     }
 
@@ -107,8 +97,9 @@ record UnitOfEclipseLink(Object setup) implements JpaUnit {
         return Product.call(setup, "getSession");
     }
 
+    /** Only a started session has the properties, and then also those that the server has added. */
     private Map<?, ?> properties() throws ReflectiveOperationException {
-        return (Map<?, ?>) Product.call(session(), "getProperties");
+        return (Map<?, ?>) (isStarted() ? Product.call(session(), "getProperties") : askInfo("getProperties"));
     }
 
     /** Calls the {@code PersistenceUnitInfo} through its interface, because a server's class may not be public. */

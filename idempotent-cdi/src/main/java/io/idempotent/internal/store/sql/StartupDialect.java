@@ -61,6 +61,14 @@ public interface StartupDialect {
      */
     String serverName(Session session) throws SQLException;
 
+    /**
+     * Returns a number that changes if a table of the application is dropped and created again, and not if it is altered.
+     * The result is empty if the database has no such number, or no such table.
+     */
+    default Optional<Long> tableId(Connection connection, String table) throws SQLException {
+        return Optional.empty();
+    }
+
     /** Returns the encoding that fits strings into the character set of the tables. */
     TextEncoding encoding(Session session) throws SQLException;
 

@@ -361,6 +361,17 @@ public final class PostgresDialect extends StandardDialect {
         execute(connection, "SELECT set_config('lock_timeout', '250', TRUE); " + ddl);
     }
 
+    @Override
+    public Optional<Long> tableId(Connection connection, String table) throws SQLException {
+        try (PreparedStatement query =
+                connection.prepareStatement("SELECT oid FROM pg_class WHERE oid = to_regclass(CAST(? AS text))")) {
+            query.setString(1, table);
+            try (ResultSet found = query.executeQuery()) {
+                return found.next() ? Optional.of(found.getLong(1)) : Optional.empty();
+            }
+        }
+    }
+
     /**
      * Returns the server's address, database and schema, and the cluster's identifier if this user may read it.
      * Hardened and hosted servers revoke the function that returns the identifier.

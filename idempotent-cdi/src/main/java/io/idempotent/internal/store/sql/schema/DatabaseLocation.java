@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import javax.sql.DataSource;
 
+import io.idempotent.internal.server.jpa.JpaUnit;
 import io.idempotent.internal.store.sql.Dialect;
 import io.idempotent.internal.store.sql.RedactedSqlError;
 import io.idempotent.internal.support.settings.ServerLookup;
@@ -38,6 +39,17 @@ public record DatabaseLocation(String product, String url, String server, String
         } catch (SQLException | RuntimeException failure) {
             RedactedSqlError.log(
                     System.Logger.Level.DEBUG, "The datasource " + datasource + " could not be examined", failure);
+            return Optional.empty();
+        }
+    }
+
+    /** Does the same for the datasource of a running persistence unit. */
+    public static Optional<DatabaseLocation> of(JpaUnit unit, Function<String, Optional<Dialect>> dialects) {
+        try {
+            Optional<DataSource> source = unit.datasource();
+            return source.isPresent() ? Optional.of(readLocation(source.get(), dialects)) : Optional.empty();
+        } catch (SQLException | ReflectiveOperationException | RuntimeException failure) {
+            RedactedSqlError.log(System.Logger.Level.DEBUG, "A persistence unit could not be examined", failure);
             return Optional.empty();
         }
     }
