@@ -193,7 +193,7 @@ class WithoutLibrariesTest {
                     .isNotEmpty()
                     .allMatch(line -> line.contains(
                                     "IDEMPOTENT-163 results: they are stored as JSON, but there is no JSON-B")
-                            && line.endsWith("add an implementation, such as org.eclipse:yasson, or a bean of type"
+                            && line.endsWith("add an implementation, such as org.eclipse.yasson:yasson, or a bean of type"
                                     + " io.idempotent.spi.ResultCodec"));
         }
     }

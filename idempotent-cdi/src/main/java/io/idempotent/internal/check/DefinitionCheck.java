@@ -54,7 +54,7 @@ public final class DefinitionCheck {
                     "results",
                     "they are stored as JSON, but there is no JSON-B implementation (" + missing
                             + "); add an implementation, such as"
-                            + " org.eclipse:yasson, or a bean of type io.idempotent.spi.ResultCodec"));
+                            + " org.eclipse.yasson:yasson, or a bean of type io.idempotent.spi.ResultCodec"));
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import jakarta.enterprise.inject.spi.Bean;
@@ -17,6 +18,7 @@ import io.idempotent.internal.declaration.BeanMethod;
 import io.idempotent.internal.declaration.CdiLookup;
 import io.idempotent.internal.declaration.Modules;
 import io.idempotent.internal.server.DeclaredDatasources;
+import io.idempotent.internal.server.jpa.PersistenceUnits;
 import io.idempotent.internal.server.quarkus.Quarkus;
 import io.idempotent.internal.support.settings.Findings;
 import io.idempotent.internal.support.settings.Message;
@@ -114,10 +116,17 @@ public record DeployedApplication(
 
     /** Returns the datasources that the application declares in any of its modules. */
     public List<DeclaredDatasources.Declaration> declaredDatasources() {
+        return declaredDatasources(unit -> PersistenceUnits.DEFAULT_DATASOURCE);
+    }
+
+    /** Does the same, given a function that returns the datasource of a persistence unit that names none. */
+    public List<DeclaredDatasources.Declaration> declaredDatasources(Function<String, String> ofUnit) {
         Components components = components();
         List<Class<?>> classes = Stream.concat(components.intercepted().stream(), components.others().stream())
                 .toList();
-        return DeclaredDatasources.of(server.container(), components.beans(), classes, modules());
+        return DeclaredDatasources.of(server.container(), components.beans(), classes, modules(), ofUnit).stream()
+                .filter(each -> !(each instanceof DeclaredDatasources.OfRepository store && store.isNoDatasource(server)))
+                .toList();
     }
 
     private Components components() {

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Collection;
@@ -9,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
@@ -26,14 +28,17 @@ import io.idempotent.internal.support.settings.ServerLookup;
 import io.idempotent.internal.support.types.DeclaredTypes;
 
 /**
- * Lists the datasources that an application declares: in its persistence units, with {@code @Resource} or
- * {@code @DataSourceDefinition}, and as beans. The server's default datasource counts only if a declaration names it. A
+ * Lists the datasources that an application declares: in its persistence units, with {@code @Resource},
+ * {@code @DataSourceDefinition} or {@code @Repository}, and as beans.
+ * The server's default datasource counts only if a declaration names it. A
  * datasource that only a {@code web.xml}, an {@code ejb-jar.xml} or a lookup in code names is missing.
  *
  * <p>Products: Payara 7.2026, WildFly 39, Open Liberty 26.0, Quarkus 3.33. Tests: {@code DeclaredDatasourcesTest},
  * {@code LockLevelsIT}.
  */
 public final class DeclaredDatasources {
+    private static final String REPOSITORY = "jakarta.data.repository.Repository";
+
     private DeclaredDatasources() {}
 
     /** One declaration. Several of them can lead to the same pool. */
@@ -64,10 +69,34 @@ public final class DeclaredDatasources {
     }
 
     /** A {@code @Resource} without a lookup name. Only the component or web module that declares it can resolve it. */
-    record Reference(String name) implements Declaration {
+    public record Reference(String name) implements Declaration {
+        public String jndiName() {
+            return name.startsWith("java:") ? name : "java:comp/env/" + name;
+        }
+
         @Override
         public Optional<DataSource> find(ServerLookup server, BeanContainer container) {
-            return server.jndi(DataSource.class, name.startsWith("java:") ? name : "java:comp/env/" + name);
+            return server.jndi(DataSource.class, jndiName());
+        }
+    }
+
+    /** The {@code dataStore} of a Jakarta Data repository, if it is a JNDI name. */
+    public record OfRepository(String name) implements Declaration {
+        @Override
+        public boolean isUsableAsSetting() {
+            return true;
+        }
+
+        @Override
+        public Optional<DataSource> find(ServerLookup server, BeanContainer container) {
+            return server.jndi(DataSource.class, name);
+        }
+
+        /** Returns whether the name is bound to something else. Open Liberty also accepts a persistence unit's. */
+        public boolean isNoDatasource(ServerLookup server) {
+            return server.jndi(Object.class, name)
+                    .filter(bound -> !(bound instanceof DataSource))
+                    .isPresent();
         }
     }
 
@@ -120,11 +149,24 @@ public final class DeclaredDatasources {
             Collection<Bean<?>> beans,
             Collection<Class<?>> classes,
             List<ClassLoader> modules) {
+        return of(container, beans, classes, modules, unit -> PersistenceUnits.DEFAULT_DATASOURCE);
+    }
+
+    /** Does the same, given a function that returns the datasource of a persistence unit that names none. */
+    public static List<Declaration> of(
+            BeanContainer container,
+            Collection<Bean<?>> beans,
+            Collection<Class<?>> classes,
+            List<ClassLoader> modules,
+            Function<String, String> ofUnit) {
         Stream<Declaration> ofBeans = Stream.concat(
                         container.getBeans(DataSource.class, Any.Literal.INSTANCE).stream(), beans.stream())
                 .filter(bean -> bean.getTypes().contains(DataSource.class) && !exposesResources(bean.getBeanClass()))
                 .map(OfBean::new);
-        return Stream.concat(ofBeans, Quarkus.isArc(container) ? Stream.empty() : ofServer(classes, modules))
+        Stream<Declaration> others = Quarkus.isArc(container)
+                ? Stream.empty()
+                : Stream.concat(ofServer(classes, modules, ofUnit), ofRepositories(beans, classes));
+        return Stream.concat(ofBeans, others)
                 .distinct()
                 .sorted(Comparator.comparing(Declaration::name))
                 .toList();
@@ -143,14 +185,41 @@ public final class DeclaredDatasources {
                                 && DataSource.class.isAssignableFrom(method.getReturnType()));
     }
 
-    private static Stream<Declaration> ofServer(Collection<Class<?>> classes, List<ClassLoader> modules) {
+    private static Stream<Declaration> ofServer(
+            Collection<Class<?>> classes, List<ClassLoader> modules, Function<String, String> ofUnit) {
         Stream<Declaration> ofClasses = classes.stream()
                 .flatMap(type -> DeclaredTypes.superclasses(type).stream())
                 .distinct()
                 .flatMap(type -> declaredBy(type).stream());
-        Stream<Declaration> ofUnits = PersistenceUnits.jtaDatasources(modules)
+        Stream<Declaration> ofUnits = PersistenceUnits.jtaDatasources(modules, ofUnit)
                 .map(name -> name.<Declaration>map(InJndi::new).orElseGet(OfOtherUnit::new));
         return Stream.concat(ofClasses, ofUnits);
+    }
+
+    /** A repository is an interface, which its provider implements with a bean. */
+    private static Stream<Declaration> ofRepositories(Collection<Bean<?>> beans, Collection<Class<?>> classes) {
+        Stream<Class<?>> ofBeans =
+                beans.stream().flatMap(bean -> bean.getTypes().stream()).map(DeclaredTypes::raw);
+        return Stream.concat(ofBeans, classes.stream())
+                .filter(Class::isInterface)
+                .distinct()
+                .flatMap(type -> readDataStore(type).stream())
+                .filter(name -> name.startsWith("java:"))
+                .map(OfRepository::new);
+    }
+
+    private static Optional<String> readDataStore(Class<?> type) {
+        try {
+            for (Annotation annotation : type.getDeclaredAnnotations()) {
+                if (annotation.annotationType().getName().equals(REPOSITORY)) {
+                    return Optional.of((String)
+                            annotation.annotationType().getMethod("dataStore").invoke(annotation));
+                }
+            }
+            return Optional.empty();
+        } catch (ReflectiveOperationException | LinkageError | TypeNotPresentException ofOptionalDependency) {
+            return Optional.empty();
+        }
     }
 
     private static List<Declaration> declaredBy(Class<?> type) {

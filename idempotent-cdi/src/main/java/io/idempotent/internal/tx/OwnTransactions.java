@@ -5,6 +5,7 @@ package io.idempotent.internal.tx;
 import java.util.concurrent.Callable;
 
 import io.idempotent.TransactionBoundary;
+import io.idempotent.internal.support.settings.ServerLookup;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,13 @@ import org.jspecify.annotations.Nullable;
  * transactions from the calling servlet or EJB.
  */
 public record OwnTransactions(ContainerTransactions container) {
+    /** Runs work that opens connections of its own. They must not join the transaction of a call that is running. */
+    public static <T> T outsideTransaction(ServerLookup server, Callable<T> work) throws Exception {
+        return ServerTransactions.of(server).get().isPresent()
+                ? new OwnTransactions(server.bean(ContainerTransactions.class).orElseThrow()).suspending(work)
+                : work.call();
+    }
+
     /** Runs the store's statements in a new transaction ({@code REQUIRES_NEW}). */
     public <T> T inNewTransaction(Callable<T> work) throws Exception {
         return CallingComponent.apart(() -> container.call(() -> CallingComponent.joined(work)));

@@ -26,6 +26,7 @@ import io.idempotent.internal.feature.datasource.WrongDatabaseCheck;
 import io.idempotent.internal.operator.ActivityLog;
 import io.idempotent.internal.operator.StoreStatus;
 import io.idempotent.internal.protocol.operation.Definition;
+import io.idempotent.internal.server.jpa.JpaUnits;
 import io.idempotent.internal.server.jpa.PersistenceUnits;
 import io.idempotent.internal.store.sql.dialect.Dialects;
 import io.idempotent.internal.store.sql.schema.DatabaseLocation;
@@ -38,9 +39,7 @@ import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.ServerLookup;
 import io.idempotent.internal.support.settings.Settings;
-import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.internal.tx.OwnTransactions;
-import io.idempotent.internal.tx.ServerTransactions;
 import io.idempotent.internal.value.schedule.Period;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Monitoring;
@@ -129,21 +128,14 @@ final class StartupReport {
                         if (name.isDefault()) {
                             findings.reject(check.errors(application::declaredDatasources));
                         }
-                        check.warnings(ofUnits).forEach(warning -> findings.warn(name.concerning(warning)));
+                        check.warnings(ofUnits, new JpaUnits(application.modules())::find).forEach(warning -> findings.warn(name.concerning(warning)));
                     });
             return location;
         };
         try {
-            // The application's first call may open the database. The connections for this report must not join that
-            // call's transaction.
-            boolean isInTransaction = ServerTransactions.of(server).get().isPresent();
-            Optional<DatabaseLocation> found = isInTransaction
-                    ? server.bean(ContainerTransactions.class)
-                            .map(OwnTransactions::new)
-                            .orElseThrow()
-                            .suspending(examine)
-                    : examine.call();
-            return found.map(DatabaseLocation::toString).orElse("a database");
+            return OwnTransactions.outsideTransaction(server, examine)
+                    .map(DatabaseLocation::toString)
+                    .orElse("a database");
         } catch (FailedChecksException wrongDatabase) {
             throw wrongDatabase;
         } catch (Exception unexamined) {

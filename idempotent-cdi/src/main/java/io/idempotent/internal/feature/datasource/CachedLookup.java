@@ -20,6 +20,11 @@ public final class CachedLookup implements ServerLookup {
         this.server = server;
     }
 
+    /** Gives a name to a resource that the application has not found through JNDI. */
+    public void bind(String name, Object resource) {
+        resources.put(name, resource);
+    }
+
     @Override
     public <T> Optional<T> bean(Class<T> type) {
         return server.bean(type);

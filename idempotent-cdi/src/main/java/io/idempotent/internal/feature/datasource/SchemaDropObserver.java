@@ -18,7 +18,6 @@ import io.idempotent.internal.store.sql.admin.SqlEntityTables.Age;
 import io.idempotent.internal.store.sql.dialect.Dialects;
 import io.idempotent.internal.store.sql.schema.DatabaseLocation;
 import io.idempotent.internal.support.settings.ServerLookup;
-import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.internal.tx.OwnTransactions;
 
 /**
@@ -33,9 +32,7 @@ public record SchemaDropObserver(ServerLookup server, List<ClassLoader> modules)
             return new SchemaDrop.None();
         }
         try {
-            // The application's first call may open the database, and these connections must not join its transaction.
-            return new OwnTransactions(server.bean(ContainerTransactions.class).orElseThrow())
-                    .suspending(() -> observe(database, units));
+            return OwnTransactions.outsideTransaction(server, () -> observe(database, units));
         } catch (Exception failure) {
             RedactedSqlError.log(System.Logger.Level.DEBUG, "The tables of the entities could not be examined", failure);
             return new SchemaDrop.Partial("the tables of the entities could not be examined");

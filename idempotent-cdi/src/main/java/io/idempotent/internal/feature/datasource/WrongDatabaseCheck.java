@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import io.idempotent.internal.server.DeclaredDatasources;
 import io.idempotent.internal.server.DeclaredDatasources.Declaration;
 import io.idempotent.internal.server.ServerNames;
+import io.idempotent.internal.server.jpa.JpaUnit;
 import io.idempotent.internal.server.jpa.PersistenceUnits;
 import io.idempotent.internal.store.sql.dialect.Dialects;
 import io.idempotent.internal.store.sql.schema.DatabaseLocation;
@@ -51,12 +52,18 @@ public record WrongDatabaseCheck(ServerLookup server, String datasource, Databas
                         .isPresent();
     }
 
-    /** Returns the warnings, given the datasource names of the application's persistence units. */
-    public List<Problem> warnings(List<String> ofUnits) {
+    /**
+     * Returns the warnings.
+     *
+     * @param ofUnits the datasource names that the application's persistence units declare
+     * @param running finds the running units, to which the server may have given another datasource
+     */
+    public List<Problem> warnings(List<String> ofUnits, Supplier<List<JpaUnit>> running) {
         List<Problem> warnings = new ArrayList<>();
         if (!ofUnits.isEmpty()
                 && !ofUnits.contains(datasource)
-                && ofUnits.stream().allMatch(this::isElsewhere)) {
+                && ofUnits.stream().allMatch(this::isElsewhere)
+                && running.get().stream().noneMatch(this::isHere)) {
             warnings.add(new Problem(
                     Message.DATABASE_WITHOUT_PERSISTENCE_UNIT,
                     PLACE,
@@ -88,6 +95,12 @@ public record WrongDatabaseCheck(ServerLookup server, String datasource, Databas
         return DatabaseLocation.of(server, other, Dialects::find)
                 .map(location -> !location.isSameAs(records))
                 .orElse(ServerNames.isDefaultDatasource(datasource) && !ServerNames.isDefaultDatasource(other));
+    }
+
+    private boolean isHere(JpaUnit unit) {
+        return DatabaseLocation.of(unit, Dialects::find)
+                .filter(records::isSameAs)
+                .isPresent();
     }
 
     private boolean isDefault() {

@@ -4,6 +4,7 @@ package io.idempotent.internal.server.jpa;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -61,13 +62,16 @@ public final class PersistenceUnits {
     /**
      * Returns the JTA datasource of each unit in a {@code persistence.xml}. The value is empty for a unit without JTA,
      * for one whose datasource has no plain JNDI name, and for a descriptor that cannot be read.
+     *
+     * @param whenUnnamed returns the datasource of a unit that names none, given the unit's name
      */
-    public static Stream<Optional<String>> jtaDatasources(List<ClassLoader> modules) {
+    public static Stream<Optional<String>> jtaDatasources(
+            List<ClassLoader> modules, Function<String, String> whenUnnamed) {
         return modules.stream()
                 .flatMap(PersistenceUnitFiles::descriptors)
                 .flatMap(descriptor -> descriptor
                         .map(readable ->
-                                readable.descendants("persistence-unit").map(PersistenceUnits::jtaDatasource))
+                                readable.descendants("persistence-unit").map(unit -> jtaDatasource(unit, whenUnnamed)))
                         .orElseGet(() -> Stream.of(Optional.empty())));
     }
 
@@ -100,10 +104,12 @@ public final class PersistenceUnits {
                         .anyMatch(name -> name.endsWith("jdbc.url") || name.endsWith("connection.url"));
     }
 
-    private static Optional<String> jtaDatasource(XmlElement unit) {
+    private static Optional<String> jtaDatasource(XmlElement unit, Function<String, String> whenUnnamed) {
         Optional<String> named = unit.texts("jta-data-source").findFirst();
         if (named.isEmpty()) {
-            return hasOwnConnections(unit) ? Optional.empty() : Optional.of(DEFAULT_DATASOURCE);
+            return hasOwnConnections(unit)
+                    ? Optional.empty()
+                    : Optional.of(whenUnnamed.apply(unit.attribute("name").orElse("")));
         }
         return named.filter(name -> !isResourceLocal(unit) && !name.contains("${"));
     }

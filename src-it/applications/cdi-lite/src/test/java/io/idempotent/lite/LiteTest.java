@@ -218,7 +218,7 @@ class LiteTest {
                 .singleElement()
                 .asString()
                 .startsWith("IDEMPOTENT-163 results: they are stored as JSON, but there is no JSON-B implementation")
-                .endsWith("add an implementation, such as org.eclipse:yasson, or a bean of type"
+                .endsWith("add an implementation, such as org.eclipse.yasson:yasson, or a bean of type"
                         + " io.idempotent.spi.ResultCodec");
     }
 

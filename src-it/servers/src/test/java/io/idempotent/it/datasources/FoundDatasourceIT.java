@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.idempotent.it.datasources.declared.Bare;
 import io.idempotent.it.datasources.declared.Defining;
 import io.idempotent.it.datasources.declared.FirstResource;
 import io.idempotent.it.datasources.declared.Injecting;
@@ -95,6 +96,7 @@ class FoundDatasourceIT {
             choices.put(pack("injected", Injecting.class), Injecting.NAME);
             choices.put(pack("defined", Defining.class), Defining.NAME);
             choices.put(pack("produced", Producing.class), "default");
+            choices.put(pack("bare", Bare.class), "java:comp/env/" + Bare.class.getName() + "/database");
             ears.forEach(ear -> choices.put(ear, Defining.NAME));
             List<Deployment> all = new ArrayList<>(choices.keySet());
             all.add(0, pack("two", Injecting.class, Defining.class).refused());

@@ -50,7 +50,8 @@ public abstract class DroppingServer extends ServerProcess {
         Files.delete(file(wrong));
     }
 
-    final void copyIn(Deployment deployment) {
+    /** Hands an archive to the server, and does not wait for its deployment. */
+    public final void copyIn(Deployment deployment) {
         try {
             // The server may look at any moment, and must not see half of a file.
             Path whole = Files.copy(deployment.war(), directory().resolve(deployment.name() + ".whole"));

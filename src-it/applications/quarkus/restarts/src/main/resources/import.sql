@@ -1,0 +1,1 @@
+INSERT INTO Parcel (id, weight) VALUES (100, 0);
