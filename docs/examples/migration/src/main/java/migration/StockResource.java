@@ -32,19 +32,9 @@ public class StockResource {
     }
 
     @POST
-    @Path("harmed")
-    public void harmed(@QueryParam("id") String article) {
+    @Path("lock")
+    public void addUnderLock(@QueryParam("id") String article) {
         lock.run(article, () -> entities.find(Stock.class, article).addOne());
-    }
-
-    @POST
-    @Path("cured")
-    public void cured(@QueryParam("id") String article) {
-        lock.run(article, () -> {
-            Stock stock = entities.find(Stock.class, article);
-            entities.refresh(stock);
-            stock.addOne();
-        });
     }
 
     @POST

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -39,15 +40,15 @@ class ExistingBeansIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"harmed, 6", "cured, 10", "row-lock, 10"})
-    void tenIncrements_allCountOnlyIfTheyReadPastTheCache(String variant, String amount) {
+    @ValueSource(strings = {"lock", "row-lock"})
+    void tenIncrements_allCount_althoughTheEntityIsCached(String variant) {
         post("stock");
         for (int turn = 0; turn < 5; turn++) {
             assertThat(post("stock/" + variant).statusCode()).isEqualTo(204);
             assertThat(post("stock/other-node").statusCode()).isEqualTo(204);
         }
 
-        assertThat(get("stock?id=" + id)).isEqualTo(amount);
+        assertThat(get("stock?id=" + id)).isEqualTo("10");
     }
 
     @Test
