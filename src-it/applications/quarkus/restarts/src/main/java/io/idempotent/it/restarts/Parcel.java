@@ -20,4 +20,8 @@ public class Parcel {
     Parcel(long id) {
         this.id = id;
     }
+
+    void addWeight() {
+        weight++;
+    }
 }

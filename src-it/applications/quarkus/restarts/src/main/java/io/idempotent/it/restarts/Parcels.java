@@ -25,6 +25,6 @@ public class Parcels {
     @Transactional
     @Idempotent(name = "parcel", key = "#{order}", whenSucceeded = WhenSucceeded.RUN_AGAIN)
     public void addWeight(long order) {
-        entities.find(Parcel.class, order).weight++;
+        entities.find(Parcel.class, order).addWeight();
     }
 }
