@@ -18,6 +18,7 @@ import io.idempotent.internal.declaration.BeanMethod;
 import io.idempotent.internal.declaration.CdiLookup;
 import io.idempotent.internal.declaration.Modules;
 import io.idempotent.internal.server.DeclaredDatasources;
+import io.idempotent.internal.server.jpa.JpaUnits;
 import io.idempotent.internal.server.jpa.PersistenceUnits;
 import io.idempotent.internal.server.quarkus.Quarkus;
 import io.idempotent.internal.support.settings.Findings;
@@ -127,6 +128,11 @@ public record DeployedApplication(
         return DeclaredDatasources.of(server.container(), components.beans(), classes, modules(), ofUnit).stream()
                 .filter(each -> !(each instanceof DeclaredDatasources.OfRepository store && store.isNoDatasource(server)))
                 .toList();
+    }
+
+    /** Returns the means to find the application's running persistence units. */
+    public JpaUnits jpaUnits() {
+        return new JpaUnits(modules(), server.container());
     }
 
     private Components components() {

@@ -17,7 +17,6 @@ import io.idempotent.internal.server.DeclaredDatasources.InJndi;
 import io.idempotent.internal.server.DeclaredDatasources.OfRepository;
 import io.idempotent.internal.server.DeclaredDatasources.Reference;
 import io.idempotent.internal.server.jpa.JpaUnit;
-import io.idempotent.internal.server.jpa.JpaUnits;
 import io.idempotent.internal.store.sql.RedactedSqlError;
 import io.idempotent.internal.store.sql.dialect.Dialects;
 import io.idempotent.internal.store.sql.schema.DatabaseLocation;
@@ -82,7 +81,7 @@ final class DatasourceCandidates {
     /** Returns the name of the datasource that the server has given to a unit which names none. */
     private String findNameFor(String unitName) {
         try {
-            for (JpaUnit unit : new JpaUnits(application.modules()).find()) {
+            for (JpaUnit unit : application.jpaUnits().find()) {
                 Optional<?> own = unit.name().equals(unitName) ? unit.datasource() : Optional.empty();
                 if (own.isPresent() && !usesDefault(unit)) {
                     server.bind(OF_UNIT + unitName, own.get());

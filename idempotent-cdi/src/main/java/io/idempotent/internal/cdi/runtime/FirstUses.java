@@ -45,7 +45,7 @@ final class FirstUses {
         Optional<String> name = ApplicationName.find(application.server(), ConfigProvider.getConfig());
         this.datasources = stores.datasources();
         this.names = new TakenNames(name, findings);
-        this.observer = new SchemaDropObserver(stores.cachedLookup(), application.modules());
+        this.observer = new SchemaDropObserver(stores.cachedLookup(), application.modules(), application.jpaUnits());
         this.outlived = new OutlivedRecords(name, findings);
     }
 

@@ -26,7 +26,6 @@ import io.idempotent.internal.feature.datasource.WrongDatabaseCheck;
 import io.idempotent.internal.operator.ActivityLog;
 import io.idempotent.internal.operator.StoreStatus;
 import io.idempotent.internal.protocol.operation.Definition;
-import io.idempotent.internal.server.jpa.JpaUnits;
 import io.idempotent.internal.server.jpa.PersistenceUnits;
 import io.idempotent.internal.store.sql.dialect.Dialects;
 import io.idempotent.internal.store.sql.schema.DatabaseLocation;
@@ -128,7 +127,7 @@ final class StartupReport {
                         if (name.isDefault()) {
                             findings.reject(check.errors(application::declaredDatasources));
                         }
-                        check.warnings(ofUnits, new JpaUnits(application.modules())::find).forEach(warning -> findings.warn(name.concerning(warning)));
+                        check.warnings(ofUnits, application.jpaUnits()::find).forEach(warning -> findings.warn(name.concerning(warning)));
                     });
             return location;
         };

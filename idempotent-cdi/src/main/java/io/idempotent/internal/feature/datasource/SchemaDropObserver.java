@@ -24,10 +24,10 @@ import io.idempotent.internal.tx.OwnTransactions;
  * Finds out whether the application's data in a database was dropped at this start. It asks the running persistence
  * units for their settings and datasources, and then looks at their tables.
  */
-public record SchemaDropObserver(ServerLookup server, List<ClassLoader> modules) {
+public record SchemaDropObserver(ServerLookup server, List<ClassLoader> modules, JpaUnits running) {
     /** Opens no connection unless a unit is set to drop its tables, and never throws. */
     public SchemaDrop observe(SqlStore database) {
-        List<JpaUnit> units = new JpaUnits(modules).find();
+        List<JpaUnit> units = running.find();
         if (units.stream().noneMatch(SchemaDropObserver::isSetToDrop)) {
             return new SchemaDrop.None();
         }

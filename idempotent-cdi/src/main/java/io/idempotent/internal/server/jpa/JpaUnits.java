@@ -3,6 +3,7 @@
 package io.idempotent.internal.server.jpa;
 
 import java.lang.reflect.Method;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,12 @@ import java.util.Objects;
 import java.util.WeakHashMap;
 import java.util.stream.Stream;
 
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanContainer;
+
 import io.idempotent.internal.server.Product;
+import io.idempotent.internal.server.quarkus.Quarkus;
 import io.idempotent.internal.support.settings.ServerLookup;
 
 /**
@@ -18,7 +24,7 @@ import io.idempotent.internal.support.settings.ServerLookup;
  * only into a class that names it. So this class reads the registries of Hibernate and EclipseLink, and leaves out the
  * units of other applications. Thread-safe.
  *
- * <p>Products: Hibernate 6.6 and 7.2, EclipseLink 4.0 and 5.0, Open Liberty 26.0. Tests: {@code SharedCacheTest},
+ * <p>Products: Hibernate 6.6 and 7.2, EclipseLink 4.0 and 5.0, Open Liberty 26.0, Quarkus 3.33. Tests: {@code SharedCacheTest},
  * {@code SharedTablesIT}.
  */
 public final class JpaUnits {
@@ -27,21 +33,43 @@ public final class JpaUnits {
             "JPA provider", "a lock or job can read an old entity from the shared cache; refresh the entities there");
 
     private final List<ClassLoader> modules;
-    private final List<Map<?, ?>> ofHibernate;
+    private final List<Collection<?>> ofHibernate;
     private final List<Map<?, ?>> ofEclipseLink;
 
     /** Remembers which entries of the registries are this application's, because each lock asks for the units. */
     private final Map<Object, Boolean> isOwn = Collections.synchronizedMap(new WeakHashMap<>());
 
-    public JpaUnits(List<ClassLoader> modules) {
+    public JpaUnits(List<ClassLoader> modules, BeanContainer container) {
         this.modules = modules;
-        this.ofHibernate = HibernateFactories.readRegistries(modules);
+        this.ofHibernate = Quarkus.hasHibernate()
+                ? List.of(findBeans(modules.getFirst(), container))
+                : HibernateFactories.readRegistries(modules).stream()
+                        .<Collection<?>>map(Map::values)
+                        .toList();
         this.ofEclipseLink = modules.stream()
                 .flatMap(module -> Stream.concat(Stream.of(module), loadersOfProviders(module)))
                 .flatMap(loader -> ServerLookup.findClass(ECLIPSELINK, loader).stream())
                 .distinct()
                 .flatMap(JpaUnits::readRegistry)
                 .toList();
+    }
+
+    /** Quarkus does not register its factories, but has a bean for each. They exist before the application starts. */
+    private static Collection<?> findBeans(ClassLoader application, BeanContainer container) {
+        return ServerLookup.findClass("jakarta.persistence.EntityManagerFactory", application).stream()
+                .flatMap(type -> container.getBeans(type, Any.Literal.INSTANCE).stream())
+                .flatMap(bean -> getOrCreate(bean, container))
+                .distinct()
+                .toList();
+    }
+
+    private static <T> Stream<Object> getOrCreate(Bean<T> bean, BeanContainer container) {
+        try {
+            return Stream.ofNullable(
+                    container.getContext(bean.getScope()).get(bean, container.createCreationalContext(bean)));
+        } catch (RuntimeException deactivated) {
+            return Stream.empty();
+        }
     }
 
     /** Open Liberty hides EclipseLink from an application, but lists it as a provider. */
@@ -70,7 +98,7 @@ public final class JpaUnits {
     /** Returns the units that exist now. */
     public List<JpaUnit> find() {
         Stream<JpaUnit> hibernate = ofHibernate.stream()
-                .flatMap(registry -> registry.values().stream())
+                .<Object>flatMap(Collection::stream)
                 .filter(HibernateFactories::isOpen)
                 .filter(factory -> isOwn.computeIfAbsent(factory, any -> HibernateFactories.mayBelongTo(modules, any)))
                 .map(UnitOfHibernate::new);
