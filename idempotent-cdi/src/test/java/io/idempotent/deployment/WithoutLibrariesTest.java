@@ -191,10 +191,11 @@ class WithoutLibrariesTest {
             assertThat(said.lines().filter(line -> line.contains("IDEMPOTENT-")).distinct())
                     .as(said)
                     .isNotEmpty()
-                    .allMatch(line -> line.contains(
-                                    "IDEMPOTENT-163 results: they are stored as JSON, but there is no JSON-B")
-                            && line.endsWith("add an implementation, such as org.eclipse.yasson:yasson, or a bean of type"
-                                    + " io.idempotent.spi.ResultCodec"));
+                    .allMatch(line ->
+                            line.contains("IDEMPOTENT-163 results: they are stored as JSON, but there is no JSON-B")
+                                    && line.endsWith(
+                                            "add an implementation, such as org.eclipse.yasson:yasson, or a bean of type"
+                                                    + " io.idempotent.spi.ResultCodec"));
         }
     }
 

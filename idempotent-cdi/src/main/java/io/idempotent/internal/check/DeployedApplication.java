@@ -126,7 +126,8 @@ public record DeployedApplication(
         List<Class<?>> classes = Stream.concat(components.intercepted().stream(), components.others().stream())
                 .toList();
         return DeclaredDatasources.of(server.container(), components.beans(), classes, modules(), ofUnit).stream()
-                .filter(each -> !(each instanceof DeclaredDatasources.OfRepository store && store.isNoDatasource(server)))
+                .filter(each ->
+                        !(each instanceof DeclaredDatasources.OfRepository store && store.isNoDatasource(server)))
                 .toList();
     }
 

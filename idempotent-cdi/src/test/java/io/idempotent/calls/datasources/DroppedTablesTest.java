@@ -2,9 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.datasources;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -35,6 +32,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** An application restarts with {@code drop-and-create}, so its ids begin again. */
 @OnDatabases({TestDatabase.H2, TestDatabase.POSTGRESQL, TestDatabase.MARIADB, TestDatabase.HSQLDB})
@@ -76,7 +76,10 @@ class DroppedTablesTest {
         Idempotency idempotency;
 
         @Transactional(rollbackOn = Exception.class)
-        @Idempotent(name = "ship", key = "#{order}", payload = {})
+        @Idempotent(
+                name = "ship",
+                key = "#{order}",
+                payload = {})
         void ship(long order, Runnable work) {
             work.run();
         }
@@ -89,7 +92,10 @@ class DroppedTablesTest {
     @ApplicationScoped
     static class Billing {
         @Transactional(rollbackOn = Exception.class)
-        @Idempotent(name = "bill", key = "#{order}", payload = {})
+        @Idempotent(
+                name = "bill",
+                key = "#{order}",
+                payload = {})
         void bill(long order, Runnable work) {
             work.run();
         }
@@ -148,15 +154,17 @@ class DroppedTablesTest {
         assertThat(ship("shop-1.0", provider, Map.of(property, value))).isOne();
         assertThat(ship("shop-1.1", provider, Map.of(property, value))).isOne();
 
-        assertThat(log.activity()).filteredOn(line -> line.contains("finished records: 1")).hasSize(1);
+        assertThat(log.activity())
+                .filteredOn(line -> line.contains("finished records: 1"))
+                .hasSize(1);
         assertThat(log.warnings()).noneMatch(warning -> warning.startsWith(KEPT));
     }
 
     @ParameterizedTest
     @EnumSource(names = {"HIBERNATE", "ECLIPSELINK"})
     void rowsOfALoadScript_doNotHideTheDrop(Jpa provider) throws Exception {
-        Map<String, String> loading = Map.of(
-                ACTION, "drop-and-create", "jakarta.persistence.sql-load-script-source", "parcels.sql");
+        Map<String, String> loading =
+                Map.of(ACTION, "drop-and-create", "jakarta.persistence.sql-load-script-source", "parcels.sql");
         ship("shop", provider, loading);
 
         assertThat(ship("shop", provider, loading)).isOne();
@@ -171,7 +179,8 @@ class DroppedTablesTest {
         ship("shop", Jpa.ECLIPSELINK, early);
 
         assertThat(ship("shop", Jpa.ECLIPSELINK, late)).isZero();
-        assertThat(log.warnings()).anyMatch(warning -> warning.startsWith(KEPT) && warning.contains("deploy-on-startup"));
+        assertThat(log.warnings())
+                .anyMatch(warning -> warning.startsWith(KEPT) && warning.contains("deploy-on-startup"));
         assertThat(ship("shop", Jpa.ECLIPSELINK, early)).isOne();
     }
 
@@ -205,9 +214,19 @@ class DroppedTablesTest {
     void secondUnitThatKeepsItsTables_keepsTheRecords() throws Exception {
         ship();
 
-        withUnit(Jpa.HIBERNATE, url, Map.of(ACTION, "create"), Invoice.class, () -> assertThat(ship()).isZero());
+        withUnit(
+                Jpa.HIBERNATE,
+                url,
+                Map.of(ACTION, "create"),
+                Invoice.class,
+                () -> assertThat(ship()).isZero());
         assertThat(log.warnings()).anyMatch(warning -> warning.startsWith(KEPT));
-        withUnit(Jpa.HIBERNATE, url, DROP, Invoice.class, () -> assertThat(ship()).isOne());
+        withUnit(
+                Jpa.HIBERNATE,
+                url,
+                DROP,
+                Invoice.class,
+                () -> assertThat(ship()).isOne());
     }
 
     @Test
@@ -215,9 +234,18 @@ class DroppedTablesTest {
         String other = TestDatabase.H2.newUrl();
         ship();
 
-        withUnit(Jpa.HIBERNATE, other, Map.of(ACTION, "create"), Invoice.class, () -> assertThat(ship()).isOne());
-        withUnit(Jpa.HIBERNATE, other, DROP, Parcel.class, () -> assertThat(ship("shop", Jpa.HIBERNATE, Map.of()))
-                .isZero());
+        withUnit(
+                Jpa.HIBERNATE,
+                other,
+                Map.of(ACTION, "create"),
+                Invoice.class,
+                () -> assertThat(ship()).isOne());
+        withUnit(
+                Jpa.HIBERNATE,
+                other,
+                DROP,
+                Parcel.class,
+                () -> assertThat(ship("shop", Jpa.HIBERNATE, Map.of())).isZero());
         assertThat(log.warnings()).noneMatch(warning -> warning.startsWith(KEPT));
     }
 
@@ -244,9 +272,12 @@ class DroppedTablesTest {
     @Test
     void callInDoubt_keepsItsRecord() throws Exception {
         ship();
-        start("shop", Shipping.class, application -> application.execute(
-                "UPDATE idempotency_reservation SET state = 'D', recovery = 'D', result = NULL, doubt_reason = 'F',"
-                        + " doubt_at = reserved_at"));
+        start(
+                "shop",
+                Shipping.class,
+                application -> application.execute(
+                        "UPDATE idempotency_reservation SET state = 'D', recovery = 'D', result = NULL, doubt_reason = 'F',"
+                                + " doubt_at = reserved_at"));
 
         assertThatThrownBy(this::ship).isInstanceOf(InDoubtException.class);
     }

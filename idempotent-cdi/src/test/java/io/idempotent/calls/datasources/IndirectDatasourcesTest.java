@@ -2,9 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.datasources;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.URL;
@@ -50,6 +47,9 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** An application without settings declares its datasource in a way that only the server can resolve. */
 @Isolated
@@ -134,10 +134,14 @@ class IndirectDatasourcesTest {
     private void lend(Map<String, String> settings, Class<?>... beans) throws IOException {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
-        try (URLClassLoader loader = new URLClassLoader(new URL[] {module.toUri().toURL()}, before)) {
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {module.toUri().toURL()}, before)) {
             thread.setContextClassLoader(loader);
-            try (Application application = Application.start(settings, weld -> weld.extensions(new TransactionExtension(), new InterceptedObservers())
-                    .addBeanClasses(beans).addBeanClass(Desk.class))) {
+            try (Application application = Application.start(
+                    settings,
+                    weld -> weld.extensions(new TransactionExtension(), new InterceptedObservers())
+                            .addBeanClasses(beans)
+                            .addBeanClass(Desk.class))) {
                 application.bean(Desk.class).lend("Emma");
             }
         } finally {

@@ -2,9 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.datasources;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +19,9 @@ import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Applications share the library's tables, and have operations of one name. */
 @OnDatabases
@@ -69,7 +69,11 @@ class TwoApplicationsTest {
         Idempotency idempotency;
 
         String handle(long order) throws Exception {
-            return idempotency.operation("on-order", String.class).build().key(order).call(() -> "shipped");
+            return idempotency
+                    .operation("on-order", String.class)
+                    .build()
+                    .key(order)
+                    .call(() -> "shipped");
         }
     }
 

@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.calls.locks;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.Map;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -23,6 +21,8 @@ import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** Work under a lock sees what another node has written, although EclipseLink caches every entity by default. */
 class SharedCacheTest {
@@ -48,13 +48,21 @@ class SharedCacheTest {
     @ApplicationScoped
     static class Store {
         @Transactional(rollbackOn = Exception.class)
-        @Idempotent(name = "lock", key = "stock", payload = {}, whenSucceeded = WhenSucceeded.RUN_AGAIN)
+        @Idempotent(
+                name = "lock",
+                key = "stock",
+                payload = {},
+                whenSucceeded = WhenSucceeded.RUN_AGAIN)
         void locked(Runnable work) {
             work.run();
         }
 
         @Transactional(rollbackOn = Exception.class)
-        @Idempotent(name = "job", key = "stock", payload = {}, period = "PT1H")
+        @Idempotent(
+                name = "job",
+                key = "stock",
+                payload = {},
+                period = "PT1H")
         void job(Runnable work) {
             work.run();
         }

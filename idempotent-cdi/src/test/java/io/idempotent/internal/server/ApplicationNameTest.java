@@ -2,13 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.server;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.File;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 class ApplicationNameTest {
     @ParameterizedTest
@@ -39,6 +39,7 @@ class ApplicationNameTest {
     @Test
     void onlyASingleJar_namesTheApplication() {
         assertThat(ApplicationName.ofJar("target/shop.jar")).contains("shop.jar");
-        assertThat(ApplicationName.ofJar("classes" + File.pathSeparator + "helidon.jar")).isEmpty();
+        assertThat(ApplicationName.ofJar("classes" + File.pathSeparator + "helidon.jar"))
+                .isEmpty();
     }
 }

@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.cdi.runtime;
 
-import static io.idempotent.internal.server.jpa.PersistenceUnits.DEFAULT_DATASOURCE;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +24,8 @@ import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.Settings;
 import io.idempotent.internal.support.types.NotThreadSafe;
 import io.idempotent.internal.tx.OwnTransactions;
+
+import static io.idempotent.internal.server.jpa.PersistenceUnits.DEFAULT_DATASOURCE;
 
 /**
  * Resolves those declarations of datasources whose meaning only the running server knows: a reference, the store of a

@@ -67,7 +67,8 @@ final class FirstUses {
     void defined(Definition definition, Class<?> declaring) {
         operations.put(definition, declaring.getName());
         try {
-            open.forEach((datasource, database) -> prepare(datasource, database, Map.of(definition, declaring.getName())));
+            open.forEach(
+                    (datasource, database) -> prepare(datasource, database, Map.of(definition, declaring.getName())));
         } catch (RuntimeException rejected) {
             operations.remove(definition);
             throw rejected;

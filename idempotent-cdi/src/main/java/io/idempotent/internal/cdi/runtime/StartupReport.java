@@ -127,7 +127,8 @@ final class StartupReport {
                         if (name.isDefault()) {
                             findings.reject(check.errors(application::declaredDatasources));
                         }
-                        check.warnings(ofUnits, application.jpaUnits()::find).forEach(warning -> findings.warn(name.concerning(warning)));
+                        check.warnings(ofUnits, application.jpaUnits()::find)
+                                .forEach(warning -> findings.warn(name.concerning(warning)));
                     });
             return location;
         };

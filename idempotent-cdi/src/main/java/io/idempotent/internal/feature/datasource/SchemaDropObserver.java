@@ -34,7 +34,8 @@ public record SchemaDropObserver(ServerLookup server, List<ClassLoader> modules,
         try {
             return OwnTransactions.outsideTransaction(server, () -> observe(database, units));
         } catch (Exception failure) {
-            RedactedSqlError.log(System.Logger.Level.DEBUG, "The tables of the entities could not be examined", failure);
+            RedactedSqlError.log(
+                    System.Logger.Level.DEBUG, "The tables of the entities could not be examined", failure);
             return new SchemaDrop.Partial("the tables of the entities could not be examined");
         }
     }
@@ -73,8 +74,9 @@ public record SchemaDropObserver(ServerLookup server, List<ClassLoader> modules,
                 }
             }
         }
-        List<String> old =
-                ages.keySet().stream().filter(table -> ages.get(table) == Age.OLD).toList();
+        List<String> old = ages.keySet().stream()
+                .filter(table -> ages.get(table) == Age.OLD)
+                .toList();
         if (!old.isEmpty()) {
             return new SchemaDrop.Partial("the tables " + old + " may have rows from before this start");
         }

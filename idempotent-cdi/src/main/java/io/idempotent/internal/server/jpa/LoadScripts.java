@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  */
 public record LoadScripts(String text) {
     /** Matches an insert's table, and the text up to the next insert. */
-    private static final Pattern INSERT = Pattern.compile("(?is)insert\\s+into\\s+([^\\s(]+)(.*?)(?=insert\\s+into|\\z)");
+    private static final Pattern INSERT =
+            Pattern.compile("(?is)insert\\s+into\\s+([^\\s(]+)(.*?)(?=insert\\s+into|\\z)");
 
     private static final Pattern FURTHER_ROW = Pattern.compile("\\)\\s*,\\s*\\(");
 

@@ -54,9 +54,8 @@ record UnitOfHibernate(Object factory) implements JpaUnit {
     public List<String> tables() throws ReflectiveOperationException {
         List<Object> entities = new ArrayList<>();
         Object model = Product.call(factory, "getMappingMetamodel");
-        model.getClass()
-                .getMethod("forEachEntityDescriptor", Consumer.class)
-                .invoke(model, (Consumer<Object>) entities::add);
+        model.getClass().getMethod("forEachEntityDescriptor", Consumer.class).invoke(model, (Consumer<Object>)
+                entities::add);
         List<String> tables = new ArrayList<>();
         for (Object entity : entities) {
             tables.addAll(List.of((String[]) Product.call(entity, "getPropertySpaces")));

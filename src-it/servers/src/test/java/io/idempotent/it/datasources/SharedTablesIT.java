@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.datasources;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -32,6 +30,8 @@ import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** The library finds the application's name and its persistence units on each runtime. */
 @Tag("slow")
@@ -84,7 +84,9 @@ class SharedTablesIT {
                 assertThat(server.log()).doesNotContain("IDEMPOTENT-");
             }
         }
-        assertThat(query("SELECT COUNT(*) FROM idempotency_series WHERE series LIKE '(application of on-order) %restarts'"))
+        assertThat(
+                        query(
+                                "SELECT COUNT(*) FROM idempotency_series WHERE series LIKE '(application of on-order) %restarts'"))
                 .isOne();
     }
 
