@@ -7,7 +7,6 @@ import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.ext.Provider;
 
-
 /**
  * Lets a page from another origin send a key, and see that a response is a replay. The library sees that this filter
  * only sets headers, so the commit can store each response.
