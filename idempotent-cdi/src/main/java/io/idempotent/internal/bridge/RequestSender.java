@@ -10,6 +10,11 @@ public interface RequestSender {
     /** Returns the principal of the request's security context. This can authenticate the request, and can throw. */
     Optional<Principal> principal();
 
+    /** Returns whether {@link #principal} would still have to authenticate the request. */
+    default boolean awaitsAuthentication() {
+        return false;
+    }
+
     /** Returns the header {@code Authorization}, without the password of the scheme Basic. */
     Optional<String> credential();
 

@@ -28,6 +28,12 @@ sealed interface CallOrigin {
      */
     record Guest(Optional<String> credential, boolean isUnresolved, ResponseLimit response) implements CallOrigin {}
 
-    /** Code that has no user and works for no request, such as a timer or a consumer. */
-    record Job() implements CallOrigin {}
+    /**
+     * Code that has no user and works for no request, such as a timer or a consumer.
+     *
+     * @param scheduledBy the user whose request has scheduled the job, and whom the container goes on reporting there
+     */
+    record Job(Optional<String> scheduledBy) implements CallOrigin {
+        static final Job UNSCHEDULED = new Job(Optional.empty());
+    }
 }

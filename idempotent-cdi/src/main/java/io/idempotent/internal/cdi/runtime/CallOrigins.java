@@ -72,7 +72,15 @@ final class CallOrigins {
     }
 
     private CallOrigin findOutsideRequest() {
-        return findUser(Optional::empty).orElseGet(Job::new);
+        CallOrigin carried = CarriedCaller.current().origin().orElse(Job.UNSCHEDULED);
+        if (carried instanceof User) {
+            return carried;
+        }
+        Optional<String> scheduler = carried instanceof Job job ? job.scheduledBy() : Optional.empty();
+        return findUserOfContainer()
+                .filter(user -> !scheduler.equals(Optional.of(user.name())))
+                .map(CallOrigin.class::cast)
+                .orElse(carried);
     }
 
     /** The request's user comes before the container's, which {@code @RunAs} replaces with one name for all users. */
@@ -84,7 +92,7 @@ final class CallOrigins {
         return emptyIfThrown(() -> principal.get().flatMap(User::of));
     }
 
-    private Optional<User> findUserOfContainer() {
+    Optional<User> findUserOfContainer() {
         return hasPrincipalBean ? emptyIfThrown(() -> server.read(Principal.class, User::of)) : Optional.empty();
     }
 
@@ -115,6 +123,7 @@ final class CallOrigins {
                 && readUser(() -> sender.flatMap(RequestSender::principal))
                         .filter(isOwner)
                         .isEmpty()
+                && CarriedCaller.current().user().filter(isOwner).isEmpty()
                 && findUserOfContainer().filter(isOwner).isEmpty();
     }
 

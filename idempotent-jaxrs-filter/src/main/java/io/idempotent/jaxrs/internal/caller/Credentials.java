@@ -66,6 +66,11 @@ public final class Credentials implements RequestSender {
     }
 
     @Override
+    public boolean awaitsAuthentication() {
+        return sender.awaitsAuthentication();
+    }
+
+    @Override
     public RequestKey key() {
         return key;
     }

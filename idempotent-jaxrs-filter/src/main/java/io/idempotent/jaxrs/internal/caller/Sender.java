@@ -60,6 +60,14 @@ public final class Sender {
         return readPrincipal();
     }
 
+    /** Returns whether a server that authenticates lazily may not have done so yet. This method never makes it do so. */
+    boolean awaitsAuthentication() {
+        return LazyAuthentication.isOn()
+                && emptyIfThrown(() ->
+                                security.map(LazyAuthentication::withoutWaiting).map(SecurityContext::getUserPrincipal))
+                        .isEmpty();
+    }
+
     /** Returns the name of the sender's principal, or "" if there is none or the {@code SecurityContext} throws. */
     String principalName() {
         return emptyIfThrown(() -> principal().map(Principal::getName)).orElse("");

@@ -13,6 +13,7 @@ import jakarta.ws.rs.core.SecurityContext;
 
 import io.idempotent.internal.server.Product;
 import io.idempotent.jaxrs.internal.config.OptionalClasses;
+import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
  * Makes Quarkus authenticate the current request. With {@code quarkus.http.auth.proactive=false}, the
@@ -38,6 +39,19 @@ public final class LazyAuthentication {
     /** Returns whether the runtime is one that can authenticate lazily. */
     public static boolean isPossible() {
         return ASSOCIATION_TYPE.isPresent();
+    }
+
+    /** Returns whether the application has switched lazy authentication on. */
+    public static boolean isOn() {
+        return isPossible()
+                && !ConfigProvider.getConfig()
+                        .getOptionalValue("quarkus.http.auth.proactive", Boolean.class)
+                        .orElse(true);
+    }
+
+    /** Returns a context that shows only what is known already, and that starts no authentication. */
+    public static SecurityContext withoutWaiting(SecurityContext security) {
+        return security instanceof IdentityContext(SecurityContext servlet) ? servlet : security;
     }
 
     /** Warns if the runtime is a version of Quarkus that lacks a name which this class needs. */
