@@ -423,7 +423,8 @@ class DatasourceDeploymentTest {
                 assertThat(moved.lend("1")).isNotEqualTo(first).isEqualTo(moved.lend("1"));
                 assertThat(loans.records("lend")).isOne();
             }
-            Map<String, String> settings = Map.of("idempotent.datasource", "", address, redis.address());
+            Map<String, String> settings =
+                    Map.of("idempotent.datasource", "", address, redis.address(), "idempotent.suppress-checks", "");
             assertThatThrownBy(() -> Pools.start(settings, Desk.class, Shelf.class, Cache.class)
                             .close())
                     .hasMessageContainingAll(
