@@ -91,7 +91,7 @@ public final class Attempt {
         return policy;
     }
 
-    InnerCalls innerCalls() {
+    public InnerCalls innerCalls() {
         return innerCalls;
     }
 

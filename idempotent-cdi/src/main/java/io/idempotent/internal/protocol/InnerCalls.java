@@ -8,10 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.idempotent.spi.Digest;
 
 /**
- * Tracks the idempotent calls that a method makes, and that return without being recorded as done. They cause a warning
- * if the outer call is recorded as done, because its retry is then replayed and never repeats them. Thread-safe.
+ * Tracks the idempotent calls that a method makes, and that return without being recorded as done. If the outer call is
+ * recorded as done, its retry is replayed and never repeats them. Thread-safe.
  */
-final class InnerCalls {
+public final class InnerCalls {
     private final Set<Digest> undone = ConcurrentHashMap.newKeySet();
 
     /**
@@ -26,7 +26,7 @@ final class InnerCalls {
         }
     }
 
-    boolean areDone() {
+    public boolean areDone() {
         return undone.isEmpty();
     }
 }

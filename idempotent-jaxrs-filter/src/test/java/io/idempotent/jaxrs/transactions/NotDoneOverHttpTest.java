@@ -205,9 +205,9 @@ public class NotDoneOverHttpTest {
     }
 
     @Test
-    void nestedCallWithoutAKey_marksOnlyItself() throws Exception {
-        assertThat(deliver("outer", "old")).isEqualTo("200 failure");
-        assertThat(COMMITTED).containsExactly("outer");
+    void nestedCallWithoutAKey_keepsTheOuterSuccessFromCommitting() throws Exception {
+        assertThat(deliver("outer", "old")).startsWith("500 ").contains("invalid-operation");
+        assertThat(COMMITTED).isEmpty();
     }
 
     @InterceptorBinding

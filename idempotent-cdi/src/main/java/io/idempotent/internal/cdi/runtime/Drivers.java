@@ -17,6 +17,7 @@ import io.idempotent.internal.feature.batch.BatchDriver;
 import io.idempotent.internal.feature.batch.BatchServices;
 import io.idempotent.internal.feature.batch.JointClaims;
 import io.idempotent.internal.feature.childkey.ChildKeys;
+import io.idempotent.internal.feature.childkey.RepeatedRuns;
 import io.idempotent.internal.feature.datasource.SecondDatasource;
 import io.idempotent.internal.feature.http.EarlierRecords;
 import io.idempotent.internal.feature.http.EnclosedCalls;
@@ -30,6 +31,7 @@ import io.idempotent.internal.feature.lock.ApplicationPools;
 import io.idempotent.internal.feature.lock.IsolationRule;
 import io.idempotent.internal.feature.lock.LockClaims;
 import io.idempotent.internal.feature.lock.LockEnd;
+import io.idempotent.internal.feature.nesting.UndoneInnerCalls;
 import io.idempotent.internal.feature.reconcile.JoinedReconciliation;
 import io.idempotent.internal.feature.waiting.DuplicateWait;
 import io.idempotent.internal.feature.waiting.DuplicateWaits;
@@ -56,6 +58,7 @@ import io.idempotent.internal.protocol.KeySource;
 import io.idempotent.internal.protocol.OutcomeRecorder;
 import io.idempotent.internal.protocol.Renewals;
 import io.idempotent.internal.protocol.Reporting;
+import io.idempotent.internal.protocol.ResultWriter;
 import io.idempotent.internal.protocol.RunningCalls;
 import io.idempotent.internal.protocol.StoreClient;
 import io.idempotent.internal.protocol.SyncDriver;
@@ -70,6 +73,7 @@ import io.idempotent.internal.protocol.operation.Operation;
  */
 public final class Drivers {
     private final AttemptStack stack = new AttemptStack();
+    private final RepeatedRuns repeatedRuns = new RepeatedRuns();
     private final RunningCalls running;
     private final Jobs jobs;
     private final SyncDriver sync;
@@ -149,7 +153,9 @@ public final class Drivers {
         Gate gate = new Gate(transactions, ticker, admission);
         DriverContext context = new DriverContext(transactions, gate, stack, recorder, events, listener);
         JointClaims claims = new JointClaims(gate, reporting, conclusion, isolation::allowsJointClaim);
-        this.sync = new SyncDriver(context, joinedCalls, new JpaResults(seesEclipseLink, CommitPoint::writeResultNow));
+        ResultWriter results = new JpaResults(seesEclipseLink, CommitPoint::writeResultNow);
+        results = new UndoneInnerCalls(results);
+        this.sync = new SyncDriver(context, joinedCalls, results);
         this.async = new AsyncDriver(context, joinedCalls, background, stages);
         this.http = new HttpDriver(context, sync, async);
         this.batches =
@@ -168,7 +174,7 @@ public final class Drivers {
 
     private List<AttemptListener> follow(Attempt attempt, StageGuard stages) {
         List<AttemptListener> listeners = new ArrayList<>();
-        listeners.add(new ChildKeys(attempt.call(), attempt.hold()));
+        listeners.add(new ChildKeys(attempt.call(), attempt.hold(), repeatedRuns));
         listeners.add(new SecondDatasource(attempt));
         listeners.add(stages.follow(attempt));
         LockEnd.follow(attempt).ifPresent(listeners::add);
