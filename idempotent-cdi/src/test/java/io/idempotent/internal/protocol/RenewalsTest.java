@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -366,8 +367,9 @@ class RenewalsTest {
             rounds.incrementAndGet();
             throw new StackOverflowError();
         });
-        try (Renewals due = Renewals.started(
-                System::nanoTime, new DaemonThreads("renewals"), new DaemonThreads("renewals").unbounded())) {
+        // Closing the executor waits for its threads, which would otherwise log their failures during the next test.
+        try (ExecutorService threads = new DaemonThreads("renewals").unbounded();
+                Renewals due = Renewals.started(System::nanoTime, new DaemonThreads("renewals"), threads)) {
             for (int round = 1; round <= 3; round++) {
                 int next = round;
                 due.add(begun(application));
