@@ -4,6 +4,10 @@ package io.idempotent.calls.transactions;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -20,13 +24,15 @@ import io.idempotent.testing.LogBook;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The sequence with which a claim on PostgreSQL restores {@code lastval()}. {@link GeneratedIdTest} has the usual case. */
 @Tag("slow")
 class LastValueTest {
-    private static final Path MIGRATION = Path.of("src/main/resources/io/idempotent/sql/postgresql/migration-5.sql");
+    private static final Path MIGRATION = Path.of("src/main/resources/io/idempotent/sql/postgresql/migration-6.sql");
 
     private final String url = TestDatabase.POSTGRESQL.newUrl();
     private final AtomicInteger runs = new AtomicInteger();
@@ -88,7 +94,7 @@ class LastValueTest {
                 Application application = start(url, "validate")) {
             valueAfterCall(application, "before");
             assertThat(runs).hasValue(1);
-            assertThat(log.warnings()).anyMatch(line -> line.matches(".*IDEMPOTENT-215.*migration-5.sql.*"));
+            assertThat(log.warnings()).anyMatch(line -> line.matches(".*IDEMPOTENT-215.*migration-6.sql.*"));
 
             application.execute(Files.readString(MIGRATION));
             assertThat(valueAfterCall(application, "after")).isEqualTo(5001);
@@ -96,30 +102,155 @@ class LastValueTest {
     }
 
     @Test
-    void userWhoOwnsNothing_needsTheGrantThatTheWarningNames() throws Exception {
-        String user = "u" + UUID.randomUUID().toString().replace("-", "");
+    void databaseWithoutPlPgSql_keepsTheValue() throws Exception {
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            statement.execute("DROP EXTENSION plpgsql");
+        }
+
+        assertKeepsValue(url, "create");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"prepareThreshold=-1", "preferQueryMode=simple", "autosave=always", "autosave=conservative"})
+    void driverOption_keepsTheValue(String option) throws Exception {
+        assertKeepsValue(url + "&" + option, "create");
+    }
+
+    @Test
+    void migration_runsForAUserWhoDoesNotOwnTheTables() throws Exception {
+        dropSequence();
+        try (Application superuser = start(url, "validate")) {
+            String owner = newName();
+            superuser.execute("CREATE ROLE " + owner);
+            superuser.execute("ALTER TABLE idempotency_lease OWNER TO " + owner);
+
+            superuser.execute(Files.readString(MIGRATION));
+            assertThat(valueAfterCall(superuser, "by hand")).isEqualTo(5000);
+            superuser.execute("DROP SEQUENCE idempotency_lastval, orders");
+        }
+
+        assertKeepsValue(url, "create");
+    }
+
+    @Test
+    void userWithTheCommonGrants_keepsTheValue() throws Exception {
+        assertKeepsValue(createUser("USAGE, SELECT ON ALL SEQUENCES IN SCHEMA %s"), "validate");
+    }
+
+    @Test
+    void sequenceOfTheFirstScript_servesEveryUserAfterTheMigration() throws Exception {
+        dropSequence();
+        try (Application owner = start(url, "validate")) {
+            owner.execute(Files.readString(MIGRATION.resolveSibling("schema.sql")));
+        }
+        String usersUrl = createUser("USAGE, SELECT ON ALL SEQUENCES IN SCHEMA %s");
+        try (LogBook log = LogBook.open();
+                Application owner = start(url, "validate")) {
+            assertThat(log.warnings()).noneMatch(line -> line.contains("IDEMPOTENT-215"));
+            owner.execute(Files.readString(MIGRATION));
+        }
+
+        assertKeepsValue(usersUrl, "validate");
+    }
+
+    /** The user may not read the sequence of the library's ids, so the first claim leaves a value that is unreadable. */
+    @Test
+    void valueThatTheUserMayNotRead_failsNoCall() throws Exception {
+        try (Application application = start(createUser("USAGE ON SEQUENCE %s.orders"), "validate")) {
+            inTransaction(() -> call(application, "first") + call(application, "second") + call(application, "first"));
+
+            assertThat(runs).hasValue(2);
+            assertThat(valueAfterCall(application, "third")).isEqualTo(5000);
+        }
+    }
+
+    /** A failed read would be followed by a draw from the spare sequence. */
+    @Test
+    void userWhoMayReadNoSequence_triesNoRead() throws Exception {
+        try (Application application = start(createUser("SELECT ON %s.idempotency_series"), "validate")) {
+            long before = application.number("SELECT nextval('idempotency_lastval')");
+            inTransaction(() -> call(application, "first") + call(application, "second"));
+
+            assertThat(runs).hasValue(2);
+            assertThat(application.number("SELECT nextval('idempotency_lastval')"))
+                    .isEqualTo(before + 1);
+        }
+    }
+
+    @Test
+    void spareSequence_showsOtherSessionsNoId() throws Exception {
+        try (Application application = start(url, "create")) {
+            assertThat(valueAfterCall(application, "paid")).isEqualTo(5000);
+
+            assertThat(application.number("SELECT last_value FROM idempotency_lastval"))
+                    .isZero();
+        }
+    }
+
+    @Test
+    void firstStatementOfATransaction_isTheInsertAlone() throws Exception {
+        try (Application application = start(url, "create")) {
+            String saved = inTransaction(() -> {
+                call(application, "paid");
+                return application.text("SELECT COALESCE(current_setting('idempotent.lastval', TRUE), '')");
+            });
+
+            assertThat(runs).hasValue(1);
+            assertThat(saved).isEmpty();
+        }
+    }
+
+    /** Makes joined calls, locks and batches, first in a session that has no value, and then in one that has. */
+    private void assertKeepsValue(String url, String schemaMode) throws Exception {
+        try (LogBook log = LogBook.open();
+                Application application = start(url, schemaMode)) {
+            Idempotency idempotency = application.bean(Idempotency.class);
+            IdempotentOperation<Void> item = idempotency.operation("item").build();
+            IdempotentOperation<Void> lock = idempotency
+                    .operation("lock")
+                    .whenSucceeded(WhenSucceeded.RUN_AGAIN)
+                    .build();
+            runs.set(0);
+            inTransaction(() -> {
+                application.execute("CREATE SEQUENCE IF NOT EXISTS orders START 5000");
+                application.execute("DISCARD SEQUENCES");
+                return call(application, "without a value");
+            });
+            // The driver prepares a statement on the server from its fifth run.
+            for (int round = 0; round < 8; round++) {
+                List<String> keys = List.of("old", "new " + round);
+                long seen = inTransaction(() -> {
+                    application.number("SELECT nextval('orders')");
+                    call(application, keys.getLast());
+                    lock.key(keys.getLast()).run(runs::incrementAndGet);
+                    item.runBatch(keys, item::key, key -> runs.incrementAndGet());
+                    return application.number("SELECT lastval()");
+                });
+                assertThat(seen).isEqualTo(5000 + round);
+            }
+            assertThat(runs).hasValue(2 + 3 * 8);
+            assertThat(log.warnings()).noneMatch(line -> line.contains("IDEMPOTENT-215"));
+        }
+    }
+
+    /** Returns the URL of a new user who may write the library's tables, and has one more grant in their schema. */
+    private String createUser(String grant) {
+        String user = newName();
         try (Application owner = start(url, "create")) {
             String schema = owner.text("SELECT CURRENT_SCHEMA");
+            owner.execute("CREATE SEQUENCE orders START 5000");
             owner.execute("CREATE ROLE " + user + " LOGIN");
             owner.execute("GRANT USAGE, CREATE ON SCHEMA " + schema + " TO " + user);
             owner.execute("GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA " + schema + " TO " + user);
+            owner.execute("GRANT " + grant.formatted(schema) + " TO " + user);
         }
-        String usersUrl = url.replace("user=postgres", "user=" + user);
-        try (LogBook log = LogBook.open();
-                Application application = start(usersUrl, "validate")) {
-            inTransaction(() -> call(application, "first") + call(application, "second"));
-            assertThat(runs).hasValue(2);
-            assertThat(log.warnings()).anyMatch(line -> line.matches(".*IDEMPOTENT-215.*grant USAGE and UPDATE.*"));
-        }
+        return url.replace("user=postgres", "user=" + user);
+    }
 
-        try (Application owner = start(url, "create")) {
-            owner.execute("GRANT USAGE, UPDATE ON SEQUENCE idempotency_lastval TO " + user);
-        }
-        try (LogBook log = LogBook.open();
-                Application application = start(usersUrl, "validate")) {
-            assertThat(valueAfterCall(application, "third")).isEqualTo(5000);
-            assertThat(log.warnings()).noneMatch(line -> line.contains("IDEMPOTENT-215"));
-        }
+    private static String newName() {
+        return "u" + UUID.randomUUID().toString().replace("-", "");
     }
 
     private void dropSequence() {
@@ -154,10 +285,14 @@ class LastValueTest {
     private static <T> T inTransaction(Callable<T> work) throws Exception {
         UserTransaction transaction = com.arjuna.ats.jta.UserTransaction.userTransaction();
         transaction.begin();
+        T result;
         try {
-            return work.call();
-        } finally {
-            transaction.commit();
+            result = work.call();
+        } catch (Exception failure) {
+            transaction.rollback();
+            throw failure;
         }
+        transaction.commit();
+        return result;
     }
 }

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 import io.idempotent.spi.Hold;
 
@@ -22,10 +22,10 @@ public interface TransactionDialect {
     boolean hasProvisional(Session session, List<Hold> completed) throws SQLException;
 
     /**
-     * Returns a test for whether an SQL error has aborted the connection's transaction. The test needs no round trip,
+     * Returns a test for the state of the connection's transaction, such as aborted. The test needs no round trip,
      * and is valid until the transaction ends. Returns empty if errors do not abort transactions on this database.
      */
-    Optional<BooleanSupplier> watchForAbort(Connection connection) throws SQLException;
+    Optional<Supplier<AbortWatch.State>> watchForAbort(Connection connection) throws SQLException;
 
     /**
      * Returns true only if the connection is in an XA branch right now, and this database commits such a branch as a

@@ -10,8 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
+import io.idempotent.internal.store.sql.AbortWatch;
 import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
@@ -52,17 +53,21 @@ final class PostgresAborts {
     }
 
     /**
-     * Returns a test that asks the driver whether the connection's transaction is aborted. The test needs the driver's
+     * Returns a test that asks the driver for the state of the connection's transaction. The test needs the driver's
      * own connection, because the pool's handle is closed before the commit. Not every pool unwraps its handle, so this
      * method creates an SQL array instead. The array's result set leads to the connection of pgJDBC, or of a driver
      * that wraps pgJDBC.
      */
-    BooleanSupplier watch(Connection handle) throws SQLException {
+    Supplier<AbortWatch.State> watch(Connection handle) throws SQLException {
         try (ResultSet none = handle.createArrayOf("int8", new Long[0]).getResultSet()) {
             Connection pooled = none.getStatement().getConnection();
             Method getter = stateGetters.computeIfAbsent(pooled.getClass(), PostgresAborts::findStateGetter);
             Object own = pooled.unwrap(getter.getDeclaringClass());
-            return () -> readState(getter, own).equals("FAILED");
+            return () -> switch (readState(getter, own)) {
+                case "IDLE" -> AbortWatch.State.UNUSED;
+                case "FAILED" -> AbortWatch.State.ABORTED;
+                default -> AbortWatch.State.OPEN;
+            };
         }
     }
 

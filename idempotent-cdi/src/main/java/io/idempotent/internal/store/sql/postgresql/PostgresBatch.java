@@ -62,6 +62,8 @@ final class PostgresBatch {
                     + PostgresClaim.tryLockToInsert("v.lock_number") + ")"
                     + " ON CONFLICT (digest) DO NOTHING RETURNING digest");
 
+    private static final PostgresLastValue KEEPING_LAST_VALUE = new PostgresLastValue(CLAIM);
+
     /**
      * Reads the rows of many keys with their leases. OFFSET 0 makes the planner look up each row in the index instead
      * of scanning the table, as in {@link PostgresStatements#RENEW}.
@@ -134,7 +136,7 @@ final class PostgresBatch {
         long sentAt = System.nanoTime();
         Parameters columns =
                 Parameters.arrays(claims.stream().map(PostgresClaim::parameters).toList());
-        Set<Digest> inserted = Set.copyOf(session.find(CLAIM, PostgresBatch::digest, columns));
+        Set<Digest> inserted = Set.copyOf(KEEPING_LAST_VALUE.insert(session, PostgresBatch::digest, columns));
         FreshClaim.remember(
                 session,
                 claims.stream()

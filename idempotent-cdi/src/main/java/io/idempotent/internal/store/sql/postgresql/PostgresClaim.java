@@ -44,6 +44,8 @@ final class PostgresClaim extends StandardClaim {
                     + tryLockToInsert(":lock")
                     + " END ON CONFLICT (digest) DO NOTHING RETURNING 1");
 
+    private static final PostgresLastValue KEEPING_LAST_VALUE = new PostgresLastValue(INSERT);
+
     static final Sql LOCK = Sql.of(Locks.NONE, "SELECT " + tryLock(":lock"));
 
     PostgresClaim(Dialect dialect, Session session, Claim claim) {
@@ -101,7 +103,7 @@ final class PostgresClaim extends StandardClaim {
         // The row of a lock is inserted as retired, so that the next claim can lock it without a savepoint.
         int attempt = claim.isLock() ? Row.FencingToken.MAX_ATTEMPT : 1;
         Parameters values = parameters(claim).and("first_attempt", attempt);
-        if (session.first(INSERT, inserted -> true, values).isEmpty()) {
+        if (KEEPING_LAST_VALUE.insert(session, inserted -> true, values).isEmpty()) {
             return Insert.SKIPPED;
         }
         FreshClaim.remember(session, List.of(claim), sentAt);

@@ -13,12 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.idempotent.Recovery;
 import io.idempotent.internal.protocol.store.KeyHint;
 import io.idempotent.internal.protocol.store.RetentionMargin;
+import io.idempotent.internal.store.sql.AbortWatch;
 import io.idempotent.internal.store.sql.Claim;
 import io.idempotent.internal.store.sql.Insertion;
 import io.idempotent.internal.store.sql.Row;
@@ -101,15 +102,12 @@ public final class PostgresDialect extends StandardDialect {
 
     @Override
     public String templateInCallers(Sql statement) {
-        boolean drawsId = statement.equals(PostgresClaim.INSERT) || statement.equals(PostgresBatch.CLAIM);
-        return drawsId
-                ? PostgresLastValue.keptAcross(template(statement))
-                : PostgresStatements.TEMPLATES_IN_CALLERS.getOrDefault(statement, template(statement));
+        return PostgresStatements.TEMPLATES_IN_CALLERS.getOrDefault(statement, template(statement));
     }
 
     @Override
     public ResultSet executeQuery(PreparedStatement statement, NamedSql sql) throws SQLException {
-        return PostgresLastValue.isKeptBy(sql.text()) ? PostgresLastValue.execute(statement) : statement.executeQuery();
+        return PostgresLastValue.executeQuery(statement, sql.text());
     }
 
     @Override
@@ -327,7 +325,7 @@ public final class PostgresDialect extends StandardDialect {
     }
 
     @Override
-    public Optional<BooleanSupplier> watchForAbort(Connection connection) throws SQLException {
+    public Optional<Supplier<AbortWatch.State>> watchForAbort(Connection connection) throws SQLException {
         return Optional.of(aborts.watch(connection));
     }
 

@@ -14,10 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.idempotent.internal.protocol.store.TransactionGuard.Written;
+import io.idempotent.internal.store.sql.AbortWatch;
 import io.idempotent.internal.store.sql.Claim;
 import io.idempotent.internal.store.sql.Dialect;
 import io.idempotent.internal.store.sql.Insertion;
@@ -241,7 +242,7 @@ public abstract class StandardDialect implements Dialect {
     }
 
     @Override
-    public Optional<BooleanSupplier> watchForAbort(Connection connection) throws SQLException {
+    public Optional<Supplier<AbortWatch.State>> watchForAbort(Connection connection) throws SQLException {
         return Optional.empty();
     }
 

@@ -62,7 +62,12 @@ class PrintSchemaTest {
         assertThat(sql).hasToString(scripts.text("schema.sql") + scripts.text("migration-4.sql"));
         assertThat(scripts.names())
                 .containsExactly(
-                        "schema.sql", "migration-2.sql", "migration-3.sql", "migration-4.sql", "migration-5.sql");
+                        "schema.sql",
+                        "migration-2.sql",
+                        "migration-3.sql",
+                        "migration-4.sql",
+                        "migration-5.sql",
+                        "migration-6.sql");
     }
 
     @ParameterizedTest
