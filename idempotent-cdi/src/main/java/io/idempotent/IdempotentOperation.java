@@ -43,7 +43,9 @@ public interface IdempotentOperation<T> {
      *
      * <p>An item is skipped if its key belongs to a completed call, or to an earlier item in the list. Any exception,
      * checked or not, rolls back the whole transaction. The batch joins the caller's transaction if there is one,
-     * unless the operation is {@link TransactionBoundary#REQUIRES_NEW}. If one item caused the exception, a suppressed
+     * unless the operation is {@link TransactionBoundary#REQUIRES_NEW}. So that such a caller does not go on, a checked
+     * exception becomes the cause of a {@link TransactionLostException}, unless {@link OperationBuilder#rollbackOn}
+     * lists it. If one item caused the exception, a suppressed
      * {@link BatchItemException} has the item's index. Retry the batch after an {@link OperationInProgressException} or
      * a {@link TransactionLostException}.
      *

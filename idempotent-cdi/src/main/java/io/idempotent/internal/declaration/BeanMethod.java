@@ -401,10 +401,13 @@ public record BeanMethod(Method method, Class<?> beanClass) {
     /** Returns the rules for when the method's transaction begins and which exceptions roll it back. */
     public TransactionRules transactionRules() {
         return new TransactionRules(
-                transactionStart(),
-                TransactionRules.errors(transaction()),
-                exceptions("dontRollbackOn"),
-                isEjb() ? new ApplicationExceptions(EjbDescriptor.of(beanClass)) : ApplicationExceptions.ANNOTATED);
+                        transactionStart(),
+                        TransactionRules.errors(transaction()),
+                        exceptions("dontRollbackOn"),
+                        isEjb()
+                                ? new ApplicationExceptions(EjbDescriptor.of(beanClass))
+                                : ApplicationExceptions.ANNOTATED)
+                .withContainerRollbackOn(exceptions("rollbackOn"));
     }
 
     private Start transactionStart() {

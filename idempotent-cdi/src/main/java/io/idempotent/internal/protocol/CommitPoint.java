@@ -82,7 +82,10 @@ public final class CommitPoint {
         }
         recorder.follow(attempt, transaction.get(), state.scopeOf(transaction.get()));
         try {
-            return runAndComplete(attempt, () -> transaction, rest);
+            return runAndComplete(attempt, () -> transaction, () -> {
+                orRollBack(transaction.get(), () -> RollbackMarker.insert(attempt, transaction.get()));
+                return rest.call();
+            });
         } finally {
             if (transactions.get().isEmpty()) {
                 stopRenewingIfSuspended(attempt);
@@ -177,6 +180,15 @@ public final class CommitPoint {
         }
     }
 
+    /** Like {@link #withdrawIfSkipped}, for a call that has thrown. */
+    void withdrawAfterFailure(Attempt attempt, Throwable failure) {
+        try {
+            withdrawIfSkipped(attempt);
+        } catch (RuntimeException | Error unrecorded) {
+            throwIfShared(attempt, failure, unrecorded);
+        }
+    }
+
     public static TransactionLostException lost(String operation) {
         return TransactionLostException.rolledBack(
                 operation,
@@ -190,17 +202,8 @@ public final class CommitPoint {
      */
     public static TransactionLostException lostAfterReturn(Attempt attempt) {
         return attempt.state().method().runs().isNotDone()
-                ? notDoneInCallersTransaction(attempt.operationName())
+                ? CallersRollback.ofNotDone(attempt.operationName(), null)
                 : new TransactionLostException(attempt.operationName());
-    }
-
-    /** Tells a caller that its own work is lost, too. */
-    private static TransactionLostException notDoneInCallersTransaction(String operation) {
-        return new TransactionLostException(
-                operation,
-                "the method called markNotDone() in a transaction that may be its caller's, which is rolled back. To"
-                        + " return a result instead, give the method REQUIRES_NEW.",
-                null);
     }
 
     private @Nullable Object runAndComplete(
@@ -241,6 +244,9 @@ public final class CommitPoint {
             attempt.call().operation().warnOfRolledBackSuccess();
         }
         take(step, attempt, transaction, exit);
+        if (!isOwnResult && step == CommitStep.ROLL_BACK && isShared(attempt)) {
+            throw CallersRollback.ofFallback(attempt.operationName());
+        }
         if (isOwnResult && canCommit && step != CommitStep.ROLL_BACK) {
             attempt.report(state -> state.accepted(result));
         }
@@ -270,37 +276,51 @@ public final class CommitPoint {
     }
 
     /**
-     * Handles the commit point after the method has thrown. A failure here marks the transaction for rollback. In a
-     * caller's transaction, the method's exception is then wrapped, because that caller may catch it and expect to commit.
+     * Handles the commit point after the method has thrown. A failure here marks the transaction for rollback, as
+     * {@code markNotDone()} does. In a caller's transaction, a {@link CallersRollback} then reports that.
      */
     private void completeAfterFailure(Attempt attempt, Transaction transaction, Throwable failure) {
         try {
-            CallState.Threw exit = attempt.threw(failure);
-            boolean canCommit = transaction.isActive();
-            if (canCommit && exit.status() == PendingAnswer.Kind.NOT_DONE) {
-                attempt.report(state -> state.methodReported(exit.status()));
-            }
-            CommitStep step = attempt.policy().atCommitPoint(attempt.state(), exit, canCommit);
-            if (step == CommitStep.WRITE_FAILURE) {
-                step = JoinedFailure.prepare(attempt, transaction, exit);
-            }
-            take(step, attempt, transaction, exit);
+            recordFailure(attempt, transaction, attempt.threw(failure));
         } catch (RuntimeException | Error unrecorded) {
             transaction.setRollbackOnly();
-            if (attempt.state().transaction().scope() == Scope.SHARED) {
-                TransactionLostException lost = TransactionLostException.rolledBack(
-                        attempt.operationName(),
-                        "its failure could not be recorded in the caller's transaction, which is rolled back.",
-                        failure);
-                lost.addSuppressed(unrecorded);
-                throw lost;
-            }
-            failure.addSuppressed(unrecorded);
+            throwIfShared(attempt, failure, unrecorded);
         }
+        if (attempt.state().method().runs().isNotDone()
+                && isShared(attempt)
+                && !CallersRollback.isShownBy(failure, attempt.call().operation())) {
+            throw CallersRollback.ofNotDone(attempt.operationName(), failure);
+        }
+    }
+
+    private void recordFailure(Attempt attempt, Transaction transaction, CallState.Threw exit) {
+        boolean canCommit = transaction.isActive();
+        if (canCommit && exit.status() == PendingAnswer.Kind.NOT_DONE) {
+            attempt.report(state -> state.methodReported(exit.status()));
+        }
+        CommitStep step = attempt.policy().atCommitPoint(attempt.state(), exit, canCommit);
+        if (step == CommitStep.WRITE_FAILURE) {
+            step = JoinedFailure.prepare(attempt, transaction, exit);
+        }
+        take(step, attempt, transaction, exit);
+    }
+
+    private static void throwIfShared(Attempt attempt, Throwable failure, Throwable unrecorded) {
+        if (isShared(attempt)) {
+            throw CallersRollback.ofUnrecordedFailure(attempt.operationName(), failure, unrecorded);
+        }
+        failure.addSuppressed(unrecorded);
+    }
+
+    private static boolean isShared(Attempt attempt) {
+        return attempt.state().transaction().scope() == Scope.SHARED;
     }
 
     private void take(CommitStep step, Attempt attempt, Transaction transaction, CallState exit) {
         orRollBack(transaction, () -> {
+            if (step != CommitStep.ROLL_BACK && step != CommitStep.REJECT && transaction.isActive()) {
+                RollbackMarker.remove(attempt, transaction);
+            }
             switch (step) {
                 case WRITE_RESULT -> writeResult(attempt, transaction, ((CallState.Returned) exit).result());
                 case WRITE_FAILURE -> write(attempt, OutcomeSerializer.failure(attempt, (CallState.Threw) exit));

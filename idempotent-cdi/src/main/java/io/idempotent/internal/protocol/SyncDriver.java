@@ -69,7 +69,12 @@ public final class SyncDriver extends CallDriver {
             result = check.after(invocation);
             commitPoint.withdrawIfSkipped(attempt);
         } catch (Throwable failure) {
-            CallerResult decided = threw(attempt, failure, () -> exit(attempt, failure));
+            CallerResult decided;
+            try {
+                commitPoint.withdrawAfterFailure(attempt, failure);
+            } finally {
+                decided = threw(attempt, failure, () -> exit(attempt, failure));
+            }
             if (decided == CallerResult.RECOVERED) {
                 return ((ResultState.Accepted) attempt.state().result()).result();
             }
@@ -86,11 +91,6 @@ public final class SyncDriver extends CallDriver {
     }
 
     private CompletionDecision exit(Attempt attempt, Throwable failure) {
-        try {
-            commitPoint.withdrawIfSkipped(attempt);
-        } catch (RuntimeException | Error unrecorded) {
-            failure.addSuppressed(unrecorded);
-        }
         CallState exit = attempt.threw(failure);
         return recorder.report(attempt, state -> state.exited(exit));
     }

@@ -217,7 +217,9 @@ abstract class BatchContract {
         ItemAction<String> failing = order -> {
             throw new Exception("checked");
         };
-        assertThatThrownBy(() -> batch(failing, "a", "b")).hasMessage("checked");
+        assertThatThrownBy(() -> batch(failing, "a", "b"))
+                .isInstanceOf(TransactionLostException.class)
+                .hasRootCauseMessage("checked");
 
         assertThatThrownBy(transaction()::commit).isInstanceOf(jakarta.transaction.RollbackException.class);
         assertThat(batch("a", "b")).hasSize(2);

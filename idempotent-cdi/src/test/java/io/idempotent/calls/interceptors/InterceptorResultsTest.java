@@ -35,6 +35,7 @@ import io.idempotent.IdempotencyException;
 import io.idempotent.Idempotent;
 import io.idempotent.Recovery;
 import io.idempotent.Refusal;
+import io.idempotent.TransactionLostException;
 import io.idempotent.calls.EventRecorder;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Steps;
@@ -354,7 +355,7 @@ class InterceptorResultsTest {
             UserTransaction outer = com.arjuna.ats.jta.UserTransaction.userTransaction();
             fail(application, order);
             outer.begin();
-            assertThat(desk.pay(order)).isEqualTo("try again later");
+            assertThatThrownBy(() -> desk.pay(order)).isInstanceOf(TransactionLostException.class);
             assertThatThrownBy(outer::commit).isInstanceOf(RollbackException.class);
             application.bean(Steps.class).clear(order);
 

@@ -33,7 +33,6 @@ import jakarta.transaction.UserTransaction;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
 import io.idempotent.Idempotent;
-import io.idempotent.InvalidOperationException;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.TransactionLostException;
 import io.idempotent.calls.BookingService;
@@ -521,14 +520,18 @@ class JoinedCallsTest {
     @Test
     void methodThatWritesToAnotherDatasource_fails_andRollsBack() throws Exception {
         try (AgroalDataSource elsewhere = JtaServer.pool(TestDatabase.H2.newUrl(), 20);
-                Application application = start(TestDatabase.H2)) {
-            assertThatExceptionOfType(InvalidOperationException.class)
-                    .isThrownBy(() -> application.bean(Elsewhere.class).pay(anyOrder(), elsewhere))
-                    .withMessageContainingAll(
-                            "IDEMPOTENT-397",
-                            "XA is required",
-                            "name that one in idempotent.datasource, or make both XA")
-                    .withMessageNotContaining("Retry");
+                Application application = start(TestDatabase.H2);
+                LogBook log = LogBook.open()) {
+            // The library's marker has taken the transaction's one place, so the pool rejects the method's connection.
+            assertThatExceptionOfType(SQLException.class)
+                    .isThrownBy(() -> application.bean(Elsewhere.class).pay(anyOrder(), elsewhere));
+
+            assertThat(log.warnings())
+                    .anySatisfy(warning -> assertThat(warning)
+                            .contains(
+                                    "IDEMPOTENT-397",
+                                    "XA is required",
+                                    "name that one in idempotent.datasource, or make both XA"));
         }
     }
 

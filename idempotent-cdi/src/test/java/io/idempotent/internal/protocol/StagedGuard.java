@@ -52,6 +52,11 @@ public final class StagedGuard implements TransactionGuard {
     }
 
     @Override
+    public boolean isInXaBranch() {
+        return isXa;
+    }
+
+    @Override
     public void preventSilentRollback() {
         requireNotAborted();
     }
@@ -121,6 +126,11 @@ public final class StagedGuard implements TransactionGuard {
     public Transition mark(Hold marker) {
         markers.add(marker);
         return reply;
+    }
+
+    @Override
+    public Transition markFirst(Hold marker) {
+        return mark(marker);
     }
 
     @Override

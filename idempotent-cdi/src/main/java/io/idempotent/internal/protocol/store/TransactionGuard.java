@@ -41,6 +41,9 @@ public interface TransactionGuard {
      */
     boolean isInXaBranch(Hold hold);
 
+    /** Asks the connection of the calling thread's transaction whether it is in such a branch, if those are expected. */
+    boolean isInXaBranch();
+
     /**
      * Makes the commit of the calling thread's transaction fail if an SQL error aborts that transaction. Otherwise the
      * commit would roll back without an exception. Use this method for databases for which {@link #mayRestart} is
@@ -169,6 +172,9 @@ public interface TransactionGuard {
      * @return {@code APPLIED}, or a reply that the database is unavailable
      */
     Transition mark(Hold marker);
+
+    /** Like {@link #mark}, for a transaction that has run no statement, and so has no generated id to restore. */
+    Transition markFirst(Hold marker);
 
     /**
      * Deletes the temporary row that {@link #mark} inserted. Returns {@code NOT_OWNER} if the row is missing, which

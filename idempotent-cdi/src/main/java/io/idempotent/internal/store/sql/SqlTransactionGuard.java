@@ -57,6 +57,15 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     }
 
     @Override
+    public boolean isInXaBranch() {
+        return expectsXaBranches()
+                && ask(
+                                database::inCallersTransaction,
+                                session -> database.dialect().isInXaBranch(session.connection()))
+                        .orElse(false);
+    }
+
+    @Override
     public void preventSilentRollback() {
         ask(database::inCallersTransaction, Session::watchForAbort)
                 .flatMap(watch -> watch)
@@ -253,7 +262,15 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
 
     @Override
     public Transition mark(Hold marker) {
-        return changeRow(SqlStatement.INSERT_MARKER, markerRow(marker));
+        return changeRow(session -> session.update(SqlStatement.INSERT_MARKER, markerRow(marker)));
+    }
+
+    @Override
+    public Transition markFirst(Hold marker) {
+        return changeRow(session -> {
+            session.discardGeneratedId();
+            return session.update(SqlStatement.INSERT_MARKER, markerRow(marker));
+        });
     }
 
     static Parameters markerRow(Hold marker) {
@@ -262,7 +279,7 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
 
     @Override
     public Transition unmark(Hold marker) {
-        return changeRow(SqlStatement.DELETE_MARKER, Row.parameters(marker));
+        return changeRow(session -> session.update(SqlStatement.DELETE_MARKER, Row.parameters(marker)));
     }
 
     @Override
@@ -283,10 +300,10 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
         return commits.confirm(() -> commits.removes(marker));
     }
 
-    private Transition changeRow(SqlStatement statement, Parameters values) {
+    private Transition changeRow(SqlFunction<Session, Integer> change) {
         try {
             return database.inCallersTransaction(
-                    session -> session.update(statement, values) == 1 ? Transition.APPLIED : Transition.NOT_OWNER);
+                    session -> change.apply(session) == 1 ? Transition.APPLIED : Transition.NOT_OWNER);
         } catch (SQLException | RuntimeException failure) {
             return Transition.unavailable(database.reported(failure));
         }
