@@ -298,9 +298,10 @@ class IsolationRuleTest {
         assertThat(stock.readTotal(TEA)).isOne();
     }
 
-    @Test
-    void connectionThatLowersItsLevel_isAccepted() throws Exception {
-        start(Store.DATABASE, REPEATABLE_READ);
+    @ParameterizedTest
+    @EnumSource
+    void connectionThatLowersItsLevel_isAccepted(Store kind) throws Exception {
+        start(kind, REPEATABLE_READ);
         IdempotentOperation<Void> lock = lock("lock").build();
 
         stock.inTransaction(() -> {
@@ -312,9 +313,10 @@ class IsolationRuleTest {
     }
 
     /** A restart or a failover of the database can do the same to every connection of the pool. */
-    @Test
-    void connectionThatRaisesItsLevel_isRejected() throws Exception {
-        start(Store.DATABASE, READ_COMMITTED);
+    @ParameterizedTest
+    @EnumSource
+    void connectionThatRaisesItsLevel_isRejected_andLeavesTheLockFree(Store kind) throws Exception {
+        start(kind, READ_COMMITTED);
         IdempotentOperation<Void> lock = lock("lock").build();
         Callable<Boolean> call = () -> stock.inTransaction(() -> {
             setLevel(Connection.TRANSACTION_REPEATABLE_READ);
@@ -324,6 +326,8 @@ class IsolationRuleTest {
         assertThatThrownBy(call::call)
                 .isInstanceOf(InvalidOperationException.class)
                 .hasMessageContaining("IDEMPOTENT-735");
+        run(lock, () -> stock.addOne(TEA));
+        assertThat(stock.readTotal(TEA)).isOne();
     }
 
     private void setLevel(int level) throws Exception {

@@ -4,10 +4,12 @@ package io.idempotent.calls.locks;
 
 import java.lang.reflect.Proxy;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 
@@ -24,6 +26,8 @@ import io.idempotent.InvalidOperationException;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.Eventually;
+import io.idempotent.testing.ForwardingPool;
 import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.TestDatabase;
 import org.jboss.weld.environment.se.ContainerLifecycleObserver;
@@ -34,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 /** A lock without an SQL store asks the datasources that the application declares, of which there may be any number. */
 class UnknownIsolationTest {
@@ -105,6 +110,42 @@ class UnknownIsolationTest {
         assertThatThrownBy(() -> desk.inTransaction(desk::lock))
                 .isInstanceOf(InvalidOperationException.class)
                 .hasMessageContainingAll("IDEMPOTENT-735", "datasource 'reports' has SERIALIZABLE");
+    }
+
+    /** A restart or a failover of its database can give a pool's new connections another level. */
+    @Test
+    void oneOfSeveralDatasourcesRisesAfterStartup_isNamed() throws Exception {
+        AtomicReference<DataSource> reports = new AtomicReference<>();
+        try (AgroalDataSource before = newPool()) {
+            reports.set(before);
+            Desk desk = start(
+                    newPool(),
+                    Map.of(),
+                    () -> ForwardingPool.of((method, arguments) -> method.invoke(reports.get(), arguments)));
+            assertThat(desk.inTransaction(desk::lock)).isEqualTo("ran");
+
+            reports.set(serializable);
+
+            // On a busy machine, a call may not wait for the pool's reply.
+            Eventually.holds(
+                    Duration.ofMinutes(1),
+                    () -> catchThrowable(() -> desk.inTransaction(desk::lock))
+                                    instanceof InvalidOperationException rejected
+                            && String.valueOf(rejected.getMessage()).contains("'reports' has SERIALIZABLE"));
+        }
+    }
+
+    @Test
+    void callerThatHoldsTheLastConnectionOfOneOfSeveralDatasources_getsTheLock() throws Exception {
+        try (AgroalDataSource reports = JtaServer.pool(TestDatabase.H2.newUrl(), 1)) {
+            Desk desk = start(newPool(), Map.of(), () -> reports);
+
+            assertThat(desk.inTransaction(() -> {
+                        reports.getConnection().close();
+                        return desk.lock();
+                    }))
+                    .isEqualTo("ran");
+        }
     }
 
     @Test

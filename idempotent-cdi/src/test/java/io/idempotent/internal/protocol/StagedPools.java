@@ -13,6 +13,11 @@ public final class StagedPools implements ApplicationPools {
     }
 
     @Override
+    public Isolation isolationOfTransaction() {
+        return Isolation.READ_COMMITTED;
+    }
+
+    @Override
     public String describeSetting() {
         return "Set the level";
     }

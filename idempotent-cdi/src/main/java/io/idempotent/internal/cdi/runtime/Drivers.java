@@ -136,6 +136,7 @@ public final class Drivers {
                 new AttemptStarter(renewals, recorder, ticker, stack, events, attempt -> follow(attempt, stages));
         conclusion = new FreshEntities(evictJpaCaches, conclusion);
         conclusion = ChildKeys.unlessReused(recorder, conclusion);
+        conclusion = isolation.afterReservation(recorder, conclusion);
         conclusion = jobs.pastOldRuns(store, conclusion);
 
         DuplicateWait.Services services = new DuplicateWait.Services(firstTry, store, waiting, stack, running);

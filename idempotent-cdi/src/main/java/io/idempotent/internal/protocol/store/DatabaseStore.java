@@ -44,7 +44,7 @@ public interface DatabaseStore extends IdempotencyStore {
 
     RecordWatch watch();
 
-    /** Returns the isolation level with which the pool hands out its connections. It is read once. */
+    /** Returns the last known isolation level with which the pool hands out its connections. */
     Isolation isolationOfPool();
 
     /** Asks the connection of the calling thread's transaction for its isolation level. */

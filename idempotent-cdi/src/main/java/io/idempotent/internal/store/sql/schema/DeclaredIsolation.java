@@ -13,17 +13,21 @@ import javax.sql.DataSource;
 
 import jakarta.enterprise.inject.spi.BeanContainer;
 
+import io.idempotent.internal.protocol.Transaction;
 import io.idempotent.internal.protocol.store.Isolation;
 import io.idempotent.internal.server.DeclaredDatasources.Declaration;
+import io.idempotent.internal.server.payara.PayaraPool;
 import io.idempotent.internal.store.sql.IsolationLevels;
 import io.idempotent.internal.store.sql.RedactedSqlError;
 import io.idempotent.internal.support.settings.ServerLookup;
+import io.idempotent.internal.tx.CallingComponent;
 import io.idempotent.internal.tx.ContainerTransactions;
 import io.idempotent.internal.tx.OwnTransactions;
+import io.idempotent.internal.tx.ServerTransactions;
 
 /**
- * Asks the datasources that the application declares for their isolation level, each until it has responded once. It
- * asks outside the caller's transaction, which could not take a second datasource without XA. Thread-safe.
+ * Asks the datasources that the application declares for their isolation level, and remembers their latest replies.
+ * Thread-safe.
  */
 public final class DeclaredIsolation {
     private final List<Declaration> declarations;
@@ -51,15 +55,62 @@ public final class DeclaredIsolation {
 
     private Isolation read(Declaration declaration) {
         Isolation level = known.get(declaration);
-        if (level != null) {
-            return level;
+        return level != null ? level : askPool(declaration);
+    }
+
+    /** Returns whether a transaction may use any of several pools. Without XA, it could not take a second one. */
+    public boolean hasSeveral() {
+        return declarations.size() > 1;
+    }
+
+    /** Asks each datasource again, on a connection outside the transaction. One that fails keeps its latest level. */
+    public void refresh() {
+        declarations.forEach(this::askPool);
+    }
+
+    /**
+     * Asks the connection that the calling thread's transaction has of the only datasource, or now gets. The level is
+     * unknown if the transaction gets none, in which case it has no snapshot there either.
+     */
+    public Isolation readInTransaction() {
+        try {
+            for (Declaration only : declarations) {
+                Optional<DataSource> source = only.find(server, container);
+                if (source.isPresent()) {
+                    return describe(only, readInTransaction(source.get()));
+                }
+            }
+        } catch (Exception failure) {
+            RedactedSqlError.log(System.Logger.Level.DEBUG, "A transaction has not shown its isolation level", failure);
         }
+        return Isolation.UNKNOWN;
+    }
+
+    private int readInTransaction(DataSource source) throws Exception {
+        Optional<Connection> enlisted = PayaraPool.isBehind(source) ? findOnPayara() : Optional.empty();
+        return enlisted.isPresent()
+                ? enlisted.get().getTransactionIsolation()
+                : CallingComponent.joined(() -> readLevel(source));
+    }
+
+    private Optional<Connection> findOnPayara() {
+        return ServerTransactions.of(server)
+                .get()
+                .map(Transaction::key)
+                .flatMap(key -> PayaraPool.of(key).flatMap(pool -> pool.connectionOf(key)));
+    }
+
+    private static Isolation describe(Declaration declaration, int level) {
+        return IsolationLevels.of(level, "datasource '" + declaration.name() + "'");
+    }
+
+    private Isolation askPool(Declaration declaration) {
         try {
             Optional<DataSource> source = declaration.find(server, container);
             if (source.isEmpty()) {
                 return Isolation.UNKNOWN;
             }
-            level = IsolationLevels.of(readOutsideTransaction(source.get()), "datasource '" + declaration.name() + "'");
+            Isolation level = describe(declaration, readOutsideTransaction(source.get()));
             known.put(declaration, level);
             return level;
         } catch (Exception failure) {
