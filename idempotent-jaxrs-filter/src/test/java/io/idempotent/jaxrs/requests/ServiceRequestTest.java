@@ -2,6 +2,8 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.requests;
 
+import jakarta.ws.rs.core.EntityPart;
+import jakarta.ws.rs.Consumes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -132,6 +134,13 @@ class ServiceRequestTest {
         @Path("form")
         public String form(@FormParam("owner") String owner) {
             return wallets.open(Wallet.of(owner));
+        }
+
+        @POST
+        @Path("upload")
+        @Consumes("multipart/form-data")
+        public String upload(@FormParam("note") EntityPart note) throws IOException {
+            return wallets.open(Wallet.of(note.getContent(String.class)));
         }
 
         @POST
@@ -281,6 +290,20 @@ class ServiceRequestTest {
         assertThat(text(first)).isEqualTo("wallet 1 of length 4");
         assertReplayed(first, post("form", FORM, "b=2&owner=anna"));
         assertThat(problem(post("form", FORM, "owner=bob&b=2"))).isEqualTo("key-reused");
+    }
+
+    @Test
+    void equalUpload_isReplayed_withAnyBoundary() throws Exception {
+        HttpResponse<byte[]> first = upload("one", "hello");
+
+        assertThat(text(first)).isEqualTo("wallet 1 of length 5");
+        assertReplayed(first, upload("two", "hello"));
+        assertThat(problem(upload("one", "other"))).isEqualTo("key-reused");
+    }
+
+    private HttpResponse<byte[]> upload(String boundary, String note) throws Exception {
+        String body = "--%s\r\nContent-Disposition: form-data; name=\"note\"\r\n\r\n%s\r\n--%s--\r\n".formatted(boundary, note, boundary);
+        return post("upload", "multipart/form-data;boundary=" + boundary, body);
     }
 
     @Test

@@ -183,6 +183,8 @@ class QuarkusIT extends ServerSuite {
         assertRunsOnce(204, key -> http().keyed("reactive/nothing/" + key, key, ""));
         assertRunsOnce(201, key -> http().keyed("reactive/created", key, key + " ".repeat(200_000)));
         assertRunsOnce(200, key -> http().form("reactive/form", key, "key=" + key, Duration.ZERO));
+        assertRunsOnce(200, key -> http().keyed("reactive/service", key, key + " ".repeat(200_000)));
+        assertRunsOnce(200, key -> http().form("reactive/service-form", key, "key=" + key, Duration.ZERO));
         assertRunsOnce(
                 200,
                 key -> typed(

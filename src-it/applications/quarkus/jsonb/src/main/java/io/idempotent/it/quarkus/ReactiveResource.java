@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.quarkus;
 
+import java.util.UUID;
 import java.net.URI;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -114,6 +115,18 @@ public class ReactiveResource {
     @Path("bean/{key}")
     public Uni<Receipt> bean(@PathParam("key") String key) {
         return work.once(key).invoke(visit::requireIntact);
+    }
+
+    @POST
+    @Path("service")
+    public Uni<Receipt> service(String key) {
+        return work.oncePerRequest(key.strip(), UUID.randomUUID());
+    }
+
+    @POST
+    @Path("service-form")
+    public Uni<Receipt> serviceWithForm(@FormParam("key") String key) {
+        return work.oncePerRequest(key, UUID.randomUUID());
     }
 
     @GET

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.quarkus;
 
+import io.idempotent.KeyType;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +47,12 @@ public class ReactiveWork {
     @Retry
     @Idempotent(name = "reactive-bean", key = "#{key}", recovery = Recovery.RETRY)
     Uni<Receipt> once(String key) {
+        return perform(key);
+    }
+
+    /** The stamp differs in each request, so only the request shows that a call is a retry. */
+    @Idempotent(name = "reactive-service", type = KeyType.HEADER, recovery = Recovery.RETRY)
+    Uni<Receipt> oncePerRequest(String key, UUID stamp) {
         return perform(key);
     }
 
