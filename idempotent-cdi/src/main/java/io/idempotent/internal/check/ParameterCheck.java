@@ -10,7 +10,7 @@ import io.idempotent.internal.declaration.BeanMethod;
 import io.idempotent.internal.declaration.MethodParameters;
 import io.idempotent.internal.declaration.ProblemReport;
 import io.idempotent.internal.protocol.operation.Definition;
-import io.idempotent.internal.server.jpa.GeneratedIds;
+import io.idempotent.internal.support.types.GeneratedIds;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.value.key.ContentParts;
 import io.idempotent.internal.value.key.KeyTemplate;

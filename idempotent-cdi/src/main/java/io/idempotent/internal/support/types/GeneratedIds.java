@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.internal.server.jpa;
+package io.idempotent.internal.support.types;
 
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
@@ -9,7 +9,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.stream.Stream;
 
-import io.idempotent.internal.support.types.DeclaredTypes;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the ids that JPA assigns to an entity when it is persisted. */
