@@ -25,6 +25,6 @@ ALTER TABLE idempotency_reservation ADD CONSTRAINT uk_idem PRIMARY KEY (digest);
 CREATE INDEX ix_idem_id ON idempotency_reservation (id);
 CREATE INDEX ix_idem_doubt ON idempotency_reservation (ask_at) WHERE ask_at IS NOT NULL;
 CREATE INDEX ix_idem_expiry ON idempotency_reservation (expires_at);
-CREATE INDEX ix_idem_lease_end ON idempotency_reservation (lease_until) WHERE recovery <> 'A';
+CREATE INDEX ix_idem_lease_end ON idempotency_reservation (lease_until) WHERE recovery = 'D';
 ANALYZE idempotency_reservation;
 COMMIT;

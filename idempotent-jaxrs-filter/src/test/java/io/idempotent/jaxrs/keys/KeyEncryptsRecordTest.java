@@ -39,6 +39,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.idempotent.jaxrs.fixtures.AbstractHttpTest.isReplay;
@@ -61,6 +62,12 @@ class KeyEncryptsRecordTest {
         @Idempotent(name = "sign-up-service", type = KeyType.HEADER)
         public String signUp(String password) {
             return issue();
+        }
+
+        @Transactional
+        @Idempotent(name = "letter", type = KeyType.HEADER)
+        public String letter(int length) {
+            return "x".repeat(length);
         }
 
         static String issue() {
@@ -104,6 +111,12 @@ class KeyEncryptsRecordTest {
         }
 
         @POST
+        @Path("letter")
+        public String letter(String length) {
+            return accounts.letter(Integer.parseInt(length));
+        }
+
+        @POST
         @Path("volatile")
         @Idempotent(name = "sign-up-volatile", durability = Durability.VOLATILE)
         public String inRedis(String password) {
@@ -115,7 +128,8 @@ class KeyEncryptsRecordTest {
     static void start() throws Exception {
         redis = RedisProcess.started();
         server = RunningServer.with(
-                RunningServer.tieredSettings(redis, Map.of("idempotent.http.operators-role", "operator")),
+                RunningServer.tieredSettings(
+                        redis, Map.of("idempotent.http.operators-role", "operator", "idempotent.max-result", "1000")),
                 SignUp.class,
                 TokenResource.class,
                 RecordsResource.class,
@@ -174,6 +188,16 @@ class KeyEncryptsRecordTest {
             unmasked.append((char) (first.charAt(i) ^ second.charAt(i)));
         }
         return unmasked.toString();
+    }
+
+    /** The result has two quotes as JSON, and encryption adds 31 bytes. */
+    @ParameterizedTest
+    @CsvSource({"967, 200", "968, 409"})
+    void encryption_countsAgainstTheLargestResult(String length, int statusOfRetry) throws Exception {
+        String key = newKey("letter");
+
+        assertThat(post("letter", key, length).statusCode()).isEqualTo(200);
+        assertThat(post("letter", key, length).statusCode()).isEqualTo(statusOfRetry);
     }
 
     @Test

@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.requests;
 
-import jakarta.ws.rs.core.EntityPart;
-import jakarta.ws.rs.Consumes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,11 +19,13 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.GeneratedValue;
 import jakarta.transaction.Transactional;
+import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.EntityPart;
 import jakarta.ws.rs.core.HttpHeaders;
 
 import io.idempotent.Idempotent;
@@ -302,7 +302,8 @@ class ServiceRequestTest {
     }
 
     private HttpResponse<byte[]> upload(String boundary, String note) throws Exception {
-        String body = "--%s\r\nContent-Disposition: form-data; name=\"note\"\r\n\r\n%s\r\n--%s--\r\n".formatted(boundary, note, boundary);
+        String body = "--%s\r\nContent-Disposition: form-data; name=\"note\"\r\n\r\n%s\r\n--%s--\r\n"
+                .formatted(boundary, note, boundary);
         return post("upload", "multipart/form-data;boundary=" + boundary, body);
     }
 

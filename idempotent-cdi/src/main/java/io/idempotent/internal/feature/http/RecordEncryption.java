@@ -9,10 +9,12 @@ import java.util.stream.Stream;
 import io.idempotent.internal.bridge.EarlierFingerprints;
 import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.protocol.operation.Call.Payload;
+import io.idempotent.internal.protocol.operation.Definition;
 import io.idempotent.internal.protocol.operation.Operation;
 import io.idempotent.internal.protocol.store.KeyText;
 import io.idempotent.internal.support.settings.Settings;
 import io.idempotent.internal.value.outcome.KeySecret;
+import io.idempotent.internal.value.outcome.OutcomeCipher;
 import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.Reservation.Origin;
 
@@ -27,6 +29,16 @@ import io.idempotent.spi.Reservation.Origin;
  *     record from older nodes, which would take a retry for another request
  */
 public record RecordEncryption(Settings.Records settings, Predicate<Operation> isInStoreBean) {
+    /**
+     * Returns the size of an operation's largest result. The bytes that a client's key adds count against the setting,
+     * because startup requires room in the column only for those of a configured key.
+     */
+    public static int maxResult(Definition definition, Settings settings) {
+        boolean isByClient = !definition.type().isFromArguments()
+                && settings.encryption().primary().isEmpty();
+        return Math.max(1, settings.maxResult() - (isByClient ? OutcomeCipher.CLIENT_OVERHEAD : 0));
+    }
+
     /** Returns the call as its store sees it. */
     public Call apply(Call call, String key) {
         Operation operation = call.operation();

@@ -11,8 +11,8 @@ import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.protocol.operation.Call.Payload;
 import io.idempotent.internal.protocol.operation.KeyUse;
 import io.idempotent.internal.protocol.operation.Operation;
-import io.idempotent.internal.support.types.GeneratedIds;
 import io.idempotent.internal.support.settings.Message;
+import io.idempotent.internal.support.types.GeneratedIds;
 import io.idempotent.spi.Fingerprint;
 import org.jspecify.annotations.Nullable;
 

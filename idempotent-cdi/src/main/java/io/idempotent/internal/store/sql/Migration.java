@@ -14,7 +14,10 @@ public enum Migration {
     FINGERPRINT_BY_NAME(
             2,
             List.of("fingerprint_by_name", "of_method"),
-            "a retry is rejected if a release has added a component to its payload, or reordered its components, and a change of an operation's name is not reported");
+            "a retry is rejected if a release has added a component to its payload, or reordered its components, and a change of an operation's name is not reported"),
+
+    /** PostgreSQL's index for expired leases omits the records that a client's key encrypts. */
+    NARROW_LEASE_INDEX(7, List.of(), "a call with a header key or token writes to each index twice");
 
     private final int number;
 
@@ -27,6 +30,11 @@ public enum Migration {
         this.number = number;
         this.columns = columns;
         this.withoutIt = withoutIt;
+    }
+
+    /** Returns the migrations that add columns. The library runs these, and warns if one is missing. */
+    public static List<Migration> addingColumns() {
+        return Arrays.stream(values()).filter(each -> !each.columns.isEmpty()).toList();
     }
 
     static Migration numbered(int number) {

@@ -22,11 +22,18 @@ public interface StartupDialect {
     }
 
     /**
-     * Returns the options that the library appends when it creates the reservation table. The released schema scripts
-     * cannot get them, because migration tools store their checksums.
+     * Returns a statement of {@code schema.sql} as the library runs it, which is with the optional migrations. The
+     * released script cannot get those, because migration tools store its checksum.
+     *
+     * @param object the default name of the table or index that the statement creates
      */
-    default String reservationTableOptions() {
-        return "";
+    default String improve(String object, String ddl) {
+        return ddl;
+    }
+
+    /** Returns whether a reservation table has {@link Migration#NARROW_LEASE_INDEX}. */
+    default boolean hasNarrowLeaseIndex(Connection connection, String table) throws SQLException {
+        return false;
     }
 
     /**

@@ -36,6 +36,7 @@ import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.Sql.Locks;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
+import io.idempotent.internal.store.sql.statement.TableNames;
 import io.idempotent.internal.store.sql.statement.TextEncoding;
 import io.idempotent.spi.Acquisition;
 import io.idempotent.spi.Bytes;
@@ -188,8 +189,8 @@ abstract class InnoDbDialect extends StandardDialect {
 
     /** At InnoDB's default of 50, MySQL splits and merges the same pages again and again, and logs each merge. */
     @Override
-    public String reservationTableOptions() {
-        return " COMMENT = 'MERGE_THRESHOLD=40'";
+    public String improve(String object, String ddl) {
+        return object.equals(TableNames.DEFAULT.reservation()) ? ddl + " COMMENT = 'MERGE_THRESHOLD=40'" : ddl;
     }
 
     @Override

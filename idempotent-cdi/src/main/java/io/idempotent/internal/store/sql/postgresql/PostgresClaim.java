@@ -33,12 +33,13 @@ final class PostgresClaim extends StandardClaim {
     /**
      * Inserts the row of a claim, unless the key is a duplicate or another transaction has its advisory lock.
      * PostgreSQL sets up every function call again at each execution, so the statement reads the clock only once and
-     * leaves other arithmetic to Java.
+     * leaves other arithmetic to Java. A claim has no lease, so its {@code lease_until} is set where no scan for expired
+     * leases reads it.
      */
     static final Sql INSERT = Sql.of(
             Locks.SEVERAL,
             INSERT_INTO + """
-            SELECT {call_values} :state, CAST(:result AS BYTEA), :first_attempt, t, t, t, t + :retention
+            SELECT {call_values} :state, CAST(:result AS BYTEA), :first_attempt, t, t + :retention, t, t + :retention
             FROM (SELECT {present} AS t) AS clock
             """ + "WHERE CASE WHEN " + isDuplicate(":digest", "t") + " THEN FALSE ELSE "
                     + tryLockToInsert(":lock")

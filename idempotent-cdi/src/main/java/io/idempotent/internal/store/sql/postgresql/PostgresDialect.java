@@ -116,6 +116,23 @@ public final class PostgresDialect extends StandardDialect {
     }
 
     @Override
+    public String improve(String object, String ddl) {
+        return object.equals("ix_idem_lease_end") ? ddl.replace("recovery <> 'A'", "recovery = 'D'") : ddl;
+    }
+
+    @Override
+    public boolean hasNarrowLeaseIndex(Connection connection, String table) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement("""
+                SELECT 1 FROM pg_index
+                WHERE indrelid = to_regclass(?) AND indisvalid AND pg_get_expr(indpred, indrelid) = '(recovery = ''D''::bpchar)'""")) {
+            statement.setString(1, table);
+            try (ResultSet found = statement.executeQuery()) {
+                return found.next();
+            }
+        }
+    }
+
+    @Override
     protected List<Sql> ownStatements() {
         return List.of(
                 PostgresStatements.RESERVE_ASYNC,

@@ -129,10 +129,11 @@ final class PostgresStatements {
      * completed rows, too, in tables that have {@code migration-3.sql}, so without this assignment the scan would read
      * those rows again and again.
      *
-     * <p>The rows of all other calls keep their value, so that their update writes no index (a heap-only update).
+     * <p>Without {@code migration-7.sql}, that index also has the records that a client's key encrypts. The rows of all
+     * other calls keep their value, so that their update writes no index (a heap-only update).
      */
     private static final String EXCLUDE_FROM_LEASE_SCAN =
-            "lease_until = CASE r.recovery WHEN 'A' THEN r.lease_until ELSE r.expires_at END";
+            "lease_until = CASE WHEN r.recovery IN ('A'<<7:, 'K'>>) THEN r.lease_until ELSE r.expires_at END";
 
     static final String COMPLETE_APART = "UPDATE {reservation} r SET {completed}, " + EXCLUDE_FROM_LEASE_SCAN
             + " WHERE {this_row} AND owner = :owner AND {unfinished}";

@@ -107,7 +107,7 @@ public enum SchemaState {
                 return MISSING;
             }
         }
-        for (Migration migration : Migration.values()) {
+        for (Migration migration : Migration.addingColumns()) {
             if (!tables.differences(migration).isEmpty()) {
                 return OUTDATED;
             }

@@ -11,7 +11,9 @@ import io.idempotent.internal.store.sql.Row;
 import io.idempotent.internal.store.sql.SqlFixture;
 import io.idempotent.internal.store.sql.schema.Schema;
 import io.idempotent.internal.support.settings.SchemaMode;
+import io.idempotent.internal.value.outcome.KeySecret;
 import io.idempotent.spi.Completion;
+import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Reservation;
 import io.idempotent.spi.Transition;
@@ -105,6 +107,37 @@ class HeapOnlyUpdateTest extends AbstractSqlTest {
     }
 
     @Test
+    void encryptedRecords_leaveTheRangeOfExpiredLeases_untilMigration7TakesThemOutOfItsIndex() throws Exception {
+        Schema schema = SqlFixture.schemaOf(store.database());
+        OptionalMigration.withoutAny(server().url());
+        OptionalMigration.INDEXES.run(server().url());
+        assertThat(schema.apply(SchemaMode.CREATE)).isEmpty();
+        Hold before = hold(store.acquire(encrypted()));
+        server().inTransaction(() -> {
+            assertThat(isHeapOnly(before, keep("result"))).isFalse();
+            hold(store.claim(encrypted(), keep("presumed")));
+        });
+        assertThat(server().number(
+                                "SELECT COUNT(*) FROM idempotency_reservation WHERE recovery = 'K' AND lease_until >= reserved_at + ?",
+                                RETENTION.toMillis()))
+                .isEqualTo(2);
+
+        OptionalMigration.LEASE_INDEX.run(server().url());
+        OptionalMigration.LEASE_INDEX.run(server().url());
+        assertThat(schema.apply(SchemaMode.CREATE)).isEmpty();
+
+        Hold after = hold(store.acquire(encrypted()));
+        server().inTransaction(
+                        () -> assertThat(isHeapOnly(after, keep("result"))).isTrue());
+    }
+
+    private Reservation encrypted() {
+        Reservation plain = reservation(anyDigest());
+        Fingerprint keyed = new KeySecret(plain.digest(), "key").keyed(plain.fingerprint());
+        return new Reservation(plain.digest(), keyed, plain.owner(), plain.lease(), plain.retention(), ORIGIN);
+    }
+
+    @Test
     void emptyDatabase_getsTheShapeOfAllMigrations_andExistingTablesKeepTheirs() throws Exception {
         Schema schema = SqlFixture.schemaOf(store.database());
         OptionalMigration.withoutAny(server().url());
@@ -113,6 +146,7 @@ class HeapOnlyUpdateTest extends AbstractSqlTest {
         assertThat(shape()).isEqualTo(original);
         OptionalMigration.INDEXES.run(server().url());
         OptionalMigration.CHECKS.run(server().url());
+        OptionalMigration.LEASE_INDEX.run(server().url());
         long migrated = shape();
 
         server().execute("DROP TABLE idempotency_reservation, idempotency_lease, idempotency_series");

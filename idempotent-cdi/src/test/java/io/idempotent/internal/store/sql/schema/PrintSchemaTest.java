@@ -67,7 +67,8 @@ class PrintSchemaTest {
                         "migration-3.sql",
                         "migration-4.sql",
                         "migration-5.sql",
-                        "migration-6.sql");
+                        "migration-6.sql",
+                        "migration-7.sql");
     }
 
     @ParameterizedTest

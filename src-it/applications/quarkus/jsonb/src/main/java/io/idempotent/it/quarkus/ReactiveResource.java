@@ -2,9 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.quarkus;
 
-import java.util.UUID;
 import java.net.URI;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 

@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.quarkus;
 
-import io.idempotent.KeyType;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +11,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 
 import io.idempotent.Idempotent;
+import io.idempotent.KeyType;
 import io.idempotent.Recovery;
 import io.idempotent.it.scenarios.Receipt;
 import io.smallrye.mutiny.Uni;
