@@ -6,11 +6,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.idempotent.TransactionLostException;
-import io.idempotent.internal.protocol.operation.TransactionRules;
 import io.idempotent.internal.protocol.store.DatabaseStore;
 import io.idempotent.internal.protocol.store.TransactionGuard;
 import io.idempotent.internal.support.settings.Message;
-import io.idempotent.spi.Hold;
+import io.idempotent.spi.Owner;
 import io.idempotent.spi.Transition;
 
 /**
@@ -28,10 +27,10 @@ final class RollbackMarker {
 
     private final Attempt attempt;
     private final TransactionGuard guard;
-    private final Hold row;
+    private final Owner row;
     private final AtomicBoolean isRemoved = new AtomicBoolean();
 
-    private RollbackMarker(Attempt attempt, TransactionGuard guard, Hold row) {
+    private RollbackMarker(Attempt attempt, TransactionGuard guard, Owner row) {
         this.attempt = attempt;
         this.guard = guard;
         this.row = row;
@@ -50,20 +49,14 @@ final class RollbackMarker {
         if (GuardedTransaction.checked(attempt.call(), guard::isInXaBranch)) {
             return;
         }
-        Hold row = TransactionGuard.newMarker();
-        CommitPoint.requireApplied(attempt, hasJustBegun(attempt) ? guard.markFirst(row) : guard.mark(row));
+        Owner row = Owner.fresh();
+        CommitPoint.requireApplied(attempt, guard.insertWitness(row));
         RollbackMarker marker = new RollbackMarker(attempt, guard, row);
         transaction.put(keyOf(attempt), marker);
         if (database.canWriteDuringCommit()) {
             // A method that commits the transaction itself reaches no commit point in it.
             transaction.beforeCommit(marker::remove);
         }
-    }
-
-    /** An EJB's transaction begins before its interceptors, any of which may have written in it. */
-    private static boolean hasJustBegun(Attempt attempt) {
-        return attempt.state().transaction().scope() == TransactionState.Scope.OWN
-                && attempt.call().operation().rules().start() == TransactionRules.Start.BETWEEN_INTERCEPTORS;
     }
 
     /** Deletes the attempt's marker, if it has one in this transaction. Throws if a rollback has taken it. */
@@ -75,7 +68,7 @@ final class RollbackMarker {
         if (isRemoved.getAndSet(true)) {
             return;
         }
-        Transition reply = guard.unmark(row);
+        Transition reply = guard.deleteWitness(row);
         if (reply == Transition.NOT_OWNER) {
             attempt.warnings().each(Message.ROLLED_BACK_BY_DATABASE, LOST);
             throw TransactionLostException.rolledBack(attempt.operationName(), LOST + ".", null);

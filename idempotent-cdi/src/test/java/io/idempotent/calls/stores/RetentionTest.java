@@ -22,6 +22,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** How long an outcome is remembered: by the database as the operation says, by Redis for less, by nobody after a purge. */
 @Tag("slow")
 class RetentionTest {
+    /** The database reads its clock once for each of the two columns. */
+    private static final Duration BETWEEN_READINGS = Duration.ofSeconds(1);
+
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final RedisProcess redis = RedisProcess.started();
@@ -56,8 +59,8 @@ class RetentionTest {
             on.book(order);
             on.application().bean(BookingService.class).bookWaiting(order, BigDecimal.ONE);
 
-            assertThat(kept(on, "book")).isEqualTo(Duration.ofHours(2));
-            assertThat(kept(on, "wait")).isEqualTo(Duration.ofDays(35));
+            assertThat(kept(on, "book")).isCloseTo(Duration.ofHours(2), BETWEEN_READINGS);
+            assertThat(kept(on, "wait")).isCloseTo(Duration.ofDays(35), BETWEEN_READINGS);
         }
     }
 

@@ -108,8 +108,7 @@ class CaughtDeadlockTest {
     private void assertIsDoneOnce() throws Exception {
         assertThat(book.runWithStatus(() -> ledger.add(order))).isEqualTo(Status.REPLAYED);
         assertThat(ledger.rows(order)).isOne();
-        assertThat(application.number(
-                        "SELECT COUNT(*) FROM idempotency_reservation WHERE operation <> 'book' AND state = 'R'"))
+        assertThat(application.number("SELECT COUNT(*) FROM idempotency_lease WHERE reservation_id < 0"))
                 .as("markers")
                 .isZero();
     }

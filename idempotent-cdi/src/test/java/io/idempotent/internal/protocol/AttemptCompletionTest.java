@@ -212,11 +212,12 @@ class AttemptCompletionTest extends CompletionFixture {
     }
 
     @Test
-    void rejectionThatCannotBeStored_releasesTheKey() throws Exception {
+    void rejectionThatIsTooLarge_isFinal_butNotReplayed() {
         Declined endless = new Declined("x".repeat(1000));
         assertThatThrownBy(() -> transactional(failing(endless))).isSameAs(endless);
-        assertThat(endless.getSuppressed()).isNotEmpty();
-        assertReleased();
+
+        assertThatThrownBy(() -> transactional(this::counted)).isInstanceOf(IdempotencyException.class);
+        assertThat(ran).hasValue(0);
     }
 
     @Test

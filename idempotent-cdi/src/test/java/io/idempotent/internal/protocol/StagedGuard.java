@@ -7,11 +7,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
 import io.idempotent.internal.protocol.store.TransactionGuard;
+import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
+import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.Hold;
+import io.idempotent.spi.Owner;
 import io.idempotent.spi.Transition;
 
 /** Reports about the database's transactions what a test has put into its fields. By default, all is well. */
@@ -129,8 +133,17 @@ public final class StagedGuard implements TransactionGuard {
     }
 
     @Override
-    public Transition markFirst(Hold marker) {
-        return mark(marker);
+    public Transition insertWitness(Owner witness) {
+        return mark(markerOf(witness));
+    }
+
+    @Override
+    public Transition deleteWitness(Owner witness) {
+        return unmark(markerOf(witness));
+    }
+
+    private static Hold markerOf(Owner witness) {
+        return new Hold(new Digest(Bytes.of(new byte[Digest.LENGTH])), Fingerprint.NONE, witness, OptionalLong.empty());
     }
 
     @Override

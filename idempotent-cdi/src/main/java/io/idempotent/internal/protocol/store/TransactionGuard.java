@@ -173,8 +173,16 @@ public interface TransactionGuard {
      */
     Transition mark(Hold marker);
 
-    /** Like {@link #mark}, for a transaction that has run no statement, and so has no generated id to restore. */
-    Transition markFirst(Hold marker);
+    /**
+     * Like {@link #mark}, for a row that stays while a method runs. It lies apart from the records, so it neither waits
+     * for their locks nor blocks a statement that searches them.
+     *
+     * @param witness a fresh id
+     */
+    Transition insertWitness(Owner witness);
+
+    /** Deletes that row. Returns {@code NOT_OWNER} if it is missing, which means that the database has rolled back. */
+    Transition deleteWitness(Owner witness);
 
     /**
      * Deletes the temporary row that {@link #mark} inserted. Returns {@code NOT_OWNER} if the row is missing, which

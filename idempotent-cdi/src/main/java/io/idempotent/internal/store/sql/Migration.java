@@ -16,7 +16,7 @@ public enum Migration {
             List.of("fingerprint_by_name", "of_method"),
             "a retry is rejected if a release has added a component to its payload, or reordered its components, and a change of an operation's name is not reported"),
 
-    /** PostgreSQL's index for expired leases omits the records that a client's key encrypts. */
+    /** A partial index for expired leases omits the records that a client's key encrypts. */
     NARROW_LEASE_INDEX(7, List.of(), "a call with a header key or token writes to each index twice");
 
     private final int number;

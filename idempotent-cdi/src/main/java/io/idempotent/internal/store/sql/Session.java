@@ -59,9 +59,6 @@ public interface Session {
     /** Registers an action that runs when the current transaction has ended. It may run on any thread. */
     void afterTransaction(Runnable action);
 
-    /** Lets this session's inserts in a caller's transaction overwrite the connection's last generated id. */
-    void discardGeneratedId();
-
     /** Logs a warning that names this session's datasource, unless one of its kind was logged within the last minute. */
     void warnEveryMinute(Problem problem);
 

@@ -20,6 +20,7 @@ import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
+import io.idempotent.spi.Owner;
 import io.idempotent.spi.Transition;
 
 /**
@@ -266,11 +267,20 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     }
 
     @Override
-    public Transition markFirst(Hold marker) {
-        return changeRow(session -> {
-            session.discardGeneratedId();
-            return session.update(SqlStatement.INSERT_MARKER, markerRow(marker));
-        });
+    public Transition insertWitness(Owner witness) {
+        return changeRow(session -> session.update(SqlStatement.INSERT_WITNESS, witnessRow(witness)));
+    }
+
+    @Override
+    public Transition deleteWitness(Owner witness) {
+        return changeRow(session -> session.update(SqlStatement.DELETE_WITNESS, witnessRow(witness)));
+    }
+
+    /** The id is negative, so that no reservation has it. */
+    private static Parameters witnessRow(Owner witness) {
+        return Parameters.of("witness", witness.id().getLeastSignificantBits() | Long.MIN_VALUE)
+                .and("owner", witness)
+                .and("retention", MARKER_RETENTION);
     }
 
     static Parameters markerRow(Hold marker) {

@@ -19,7 +19,7 @@ public enum AdminStatement implements Sql {
      * reads the rows of running calls, and must not block those calls.
      */
     EXPIRED_LEASES(Locks.NONE, """
-            SELECT r.id, r.attempt, r.owner, r.digest, r.fingerprint, r.recovery, r.tenant_id, r.operation, r.key_text,
+            SELECT r.id, r.attempt, r.owner, r.digest, r.fingerprint, r.tenant_id, r.operation, r.key_text,
                    r.reserved_at, r.lease_until, r.doubt_at, r.doubt_reason, r.asked, {now} AS seen_at
             FROM {reservation} r
             LEFT JOIN {lease} l ON l.reservation_id = r.id AND l.owner = r.owner

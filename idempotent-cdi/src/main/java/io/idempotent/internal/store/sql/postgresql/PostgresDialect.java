@@ -117,7 +117,9 @@ public final class PostgresDialect extends StandardDialect {
 
     @Override
     public String improve(String object, String ddl) {
-        return object.equals("ix_idem_lease_end") ? ddl.replace("recovery <> 'A'", "recovery = 'D'") : ddl;
+        return object.equals("ix_idem_lease_end")
+                ? "CREATE INDEX IF NOT EXISTS ix_idem_lease_end ON idempotency_reservation (lease_until) WHERE recovery = 'D'"
+                : ddl;
     }
 
     @Override

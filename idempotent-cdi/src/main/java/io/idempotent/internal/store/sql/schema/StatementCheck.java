@@ -175,6 +175,7 @@ public final class StatementCheck {
     private static Parameters samples(Reservation call) {
         return Probe.values(call)
                 .and("id", NO_ROW)
+                .and("witness", call.owner().id().getLeastSignificantBits() | Long.MIN_VALUE)
                 .and("ids", List.of(NO_ROW, NO_ROW))
                 .and("owner", call.owner())
                 .and("attempt", 1)

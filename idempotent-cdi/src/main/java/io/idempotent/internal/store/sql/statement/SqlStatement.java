@@ -53,6 +53,17 @@ public enum SqlStatement implements Sql {
     DELETE_MARKER(Locks.SEVERAL, """
             DELETE FROM {reservation} WHERE digest = :digest AND owner = :owner"""),
 
+    /**
+     * Inserts a row that serves the same purpose while a method runs. It is in the lease table, with a negative id, because
+     * an insert among the records can wait for the gap locks of other transactions, and draws a generated id. If DDL
+     * commits the row and the node then dies, the purge removes it as an orphan.
+     */
+    INSERT_WITNESS(Locks.SEVERAL, """
+            INSERT INTO {lease} (reservation_id, owner, lease_until) VALUES (:witness, :owner, {now} + :retention)"""),
+
+    DELETE_WITNESS(Locks.SEVERAL, """
+            DELETE FROM {lease} WHERE reservation_id = :witness AND owner = :owner"""),
+
     /** Reads what {@code Row.readWithoutLease} needs. */
     READ_WITHOUT_LEASE(Locks.NONE, """
             SELECT {columns_without_lease}
