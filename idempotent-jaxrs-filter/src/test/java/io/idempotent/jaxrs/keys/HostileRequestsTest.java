@@ -151,7 +151,7 @@ class HostileRequestsTest extends AbstractHttpTest {
     @Test
     void bodyAnnouncedAboveTheLimit_isRejectedUnread() throws Exception {
         String head = "POST /desk/bytes HTTP/1.1\r\nHost: x\r\n" + TestLogin.HEADER + ": ann\r\n"
-                + "Idempotency-Key: announced\r\nContent-Type: application/octet-stream\r\nContent-Length: 11000000\r\n\r\n";
+                + "Idempotency-Key: announced\r\nContent-Type: application/octet-stream\r\nContent-Length: 34000000\r\n\r\n";
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
             socket.setSoTimeout(60_000);
             socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));

@@ -139,7 +139,7 @@ class ResponseStatusTest extends AbstractHttpTest {
 
     @Test
     void bodyOfUnknownLengthAboveTheLimit_isRejected() throws Exception {
-        byte[] body = new byte[10 * 1024 * 1024 + 1];
+        byte[] body = new byte[32 * 1024 * 1024 + 1];
         HttpResponse<byte[]> answer = send(ann("desk/bytes", "b-3")
                 .header("Content-Type", "application/octet-stream")
                 .POST(HttpRequest.BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(body))));
@@ -151,7 +151,7 @@ class ResponseStatusTest extends AbstractHttpTest {
     @Test
     void bodyAboveTheLimit_isRejected() throws Exception {
         HttpResponse<byte[]> answer =
-                send(post(ann("desk/bytes", "b-2"), "application/octet-stream", "x".repeat(11 * 1024 * 1024)));
+                send(post(ann("desk/bytes", "b-2"), "application/octet-stream", "x".repeat(33 * 1024 * 1024)));
 
         assertThat(answer.statusCode()).isEqualTo(413);
     }

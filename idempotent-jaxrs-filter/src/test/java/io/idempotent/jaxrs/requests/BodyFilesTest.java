@@ -117,7 +117,7 @@ class BodyFilesTest extends AbstractHttpTest {
     @Test
     void tooLargeRequest_leavesNoFile() throws Exception {
         HttpResponse<byte[]> answer =
-                send(post(ann("bodies/unread", "large"), "application/octet-stream", "x".repeat(11 * 1024 * 1024)));
+                send(post(ann("bodies/unread", "large"), "application/octet-stream", "x".repeat(33 * 1024 * 1024)));
 
         assertThat(answer.statusCode()).isEqualTo(413);
         nothingIsLeft();
