@@ -39,6 +39,7 @@ public final class Bench {
         parts.put("costs", new CostsPart(/* includesHttp= */ true));
         parts.put("java-costs", new CostsPart(/* includesHttp= */ false));
         parts.put("memory", new MemoryPart());
+        parts.put("endpoint", new EndpointPart());
         parts.put("server", new ServerPart());
         parts.put("startup", new StartupPart());
         return parts;

@@ -19,6 +19,7 @@ final class Containers {
         settings.forEach(System::setProperty);
         try {
             return new Weld(UUID.randomUUID().toString())
+                    .setClassLoader(Containers.class.getClassLoader())
                     .addBeanClasses(beans)
                     .addExtension(resources)
                     .initialize();

@@ -3,6 +3,7 @@
 package io.idempotent.it.bench;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Compares every feature with its hand-written equivalent, at a usual size and at ten times that. The table shows which
@@ -12,7 +13,7 @@ final class CostsPart implements Part {
     private static final List<Integer> FACTORS = List.of(1, 10);
 
     /** One cell of the table. */
-    record Cell(String feature, int factor, Series ratio) {}
+    record Cell(String feature, int factor, Series ratio, Optional<Series> toPrevious) {}
 
     private final boolean includesHttp;
 
@@ -39,7 +40,10 @@ final class CostsPart implements Part {
 
     private static void add(List<Cell> cells, Grid grid) {
         for (Cell cell : cells) {
-            grid.add(cell.feature(), cell.factor() == 1 ? "usual size" : cell.factor() + " times that", cell.ratio());
+            String size = cell.factor() == 1 ? "usual size" : cell.factor() + " times that";
+            grid.add(cell.feature(), size, cell.ratio());
+            cell.toPrevious()
+                    .ifPresent(ratio -> grid.add(cell.feature(), size + ", to " + PreviousRelease.VERSION, ratio));
         }
     }
 }

@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 import io.idempotent.OperationInProgressException;
 
@@ -29,15 +31,24 @@ final class FrontPart implements Part {
     private static void measure(Setting setting, DatabaseUnderTest server, Map<String, String> redis, Grid ratios)
             throws Exception {
         String database = server.createDatabase();
+        String databaseOfPrevious = server.createDatabase();
         try (DurableApplication alone = new DurableApplication(server, server.port(), database);
                 DurableApplication front = new DurableApplication(server, server.port(), database, redis);
-                DurableApplication otherNode = new DurableApplication(server, server.port(), database, redis)) {
+                DurableApplication otherNode = new DurableApplication(server, server.port(), database, redis);
+                Calls previous = PreviousRelease.start(
+                        server.inboxSql(),
+                        server.pool(server.port(), databaseOfPrevious),
+                        redis,
+                        Workload.ONE_INSERT)) {
             Ways with = Ways.of(front, "");
             Ways without = Ways.of(alone, ", without Redis");
-            Way.warmUp(List.of(with.first(), with.finished(), without.first(), without.finished()));
+            Way earlier = with.first().inPreviousRelease(previous.first());
+            Way.warmUp(List.of(with.first(), with.finished(), without.first(), without.finished(), earlier));
             server.analyze(database);
+            server.analyze(databaseOfPrevious);
             Rivals rivals = new Rivals(setting, server, front.bean(Ledger.class), alone.bean(Ledger.class), ratios);
-            rivals.compare(with.first(), without.first());
+            rivals.compare(
+                    List.of(rivals.withRedis(with.first()), new Entry(earlier, previous::executions)), without.first());
             rivals.compare(with.finished(), without.finished());
             AutoCloseable running = startCall(otherNode.bean(IdempotentLedger.class));
             try {
@@ -70,16 +81,34 @@ final class FrontPart implements Part {
         };
     }
 
+    private record Entry(Way way, LongSupplier executions) {}
+
     private record Rivals(Setting setting, DatabaseUnderTest server, Ledger front, Ledger alone, Grid ratios) {
+        Entry withRedis(Way way) {
+            return new Entry(way, front::runs);
+        }
+
         void compare(Way with, Way without) throws Exception {
-            Load warm = Load.of(Selection.callers(), Duration.ofMillis(500));
-            Load.untilCompiled(() -> new Meter(server, front::runs, with, warm).slice()
-                    + new Meter(server, alone::runs, without, warm).slice());
-            Load load = Load.of(Selection.callers(), Rounds.SLICE);
-            Meter first = new Meter(server, front::runs, with, load);
-            Meter second = new Meter(server, alone::runs, without, load);
-            ratios.add(with.name(), server.name(), Rounds.ratio(setting.length(), first::slice, second::slice));
-            setting.report().costs(server.name(), first, second);
+            compare(List.of(withRedis(with)), without);
+        }
+
+        void compare(List<Entry> with, Way without) throws Exception {
+            List<Entry> all = Stream.concat(with.stream(), Stream.of(new Entry(without, alone::runs)))
+                    .toList();
+            Meter.warmUp(meters(all, Duration.ofMillis(400)));
+            List<Meter> meters = meters(all, Rounds.SLICE);
+            List<Series> rates = Meter.rates(setting.length(), meters);
+            for (int i = 0; i < with.size(); i++) {
+                ratios.add(with.get(i).way().name(), server.name(), rates.get(i).over(rates.getLast()));
+            }
+            setting.report().costs(server.name(), meters);
+        }
+
+        private List<Meter> meters(List<Entry> entries, Duration slice) {
+            Load load = Load.of(Selection.callers(), slice);
+            return entries.stream()
+                    .map(entry -> new Meter(server, entry.executions(), entry.way(), load))
+                    .toList();
         }
     }
 

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.idempotent.it.PayaraMicro;
@@ -40,7 +41,11 @@ final class HttpCosts {
         try (PayaraMicro server = ServerPart.deploy(
                         directory,
                         ServerPart.poolOfTheGuide(postgres.port(), database),
-                        Map.of(OrderRequests.SQL, ServerPart.pack(Libraries.own(), ServerPart.LOCAL_DATASOURCE, "")));
+                        Map.of(
+                                OrderRequests.SQL,
+                                ServerPart.pack(Libraries.own(), ServerPart.LOCAL_DATASOURCE, ""),
+                                OrderRequests.RIVALS,
+                                ServerPart.packWithoutLibrary(ServerPart.LOCAL_DATASOURCE)));
                 LedgerCounters counters = new LedgerCounters(postgres, database)) {
             OrderRequests requests = new OrderRequests(server.address(), counters);
             List<Pair> pairs =
@@ -56,7 +61,8 @@ final class HttpCosts {
                 cells.add(new CostsPart.Cell(
                         pair.feature(),
                         pair.factor(),
-                        rates.get(HttpTable.INBOX).over(rates.get(LIBRARY))));
+                        rates.get(HttpTable.INBOX).over(rates.get(LIBRARY)),
+                        Optional.empty()));
             }
             return cells;
         }
@@ -104,8 +110,8 @@ final class HttpCosts {
     }
 
     private static HttpRival rival(OrderRequests requests, String name, String path, byte[] body, String mediaType) {
-        Endpoint endpoint =
-                new Endpoint(requests.server().resolve(OrderRequests.SQL + "/api/orders/" + path), body, mediaType);
+        String war = name.equals(LIBRARY) ? OrderRequests.SQL : OrderRequests.RIVALS;
+        Endpoint endpoint = new Endpoint(requests.server().resolve(war + "/api/orders/" + path), body, mediaType);
         return new HttpRival(name, requests.counters(), endpoint::post);
     }
 }

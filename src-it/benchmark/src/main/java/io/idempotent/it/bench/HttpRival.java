@@ -11,7 +11,6 @@ final class HttpRival {
     private final LongAdder requests = new LongAdder();
     private long measuredRequests;
     private long measuredCommits;
-    private int updatesAfterFlush;
 
     HttpRival(String name, LedgerCounters counters, Way.Call call) {
         this.counters = counters;
@@ -44,15 +43,9 @@ final class HttpRival {
         return Math.round((double) measuredCommits / measuredRequests);
     }
 
-    /** Declares that each request updates its record once more, because JPA's flush changes its result. */
-    HttpRival expectUpdateAfterFlush() {
-        updatesAfterFlush = 1;
-        return this;
-    }
-
     /** Returns how many updates of records the commits imply. A request's first commit inserts its record. */
     long expectedUpdates() {
-        return requests() * (commits() - 1 + updatesAfterFlush);
+        return requests() * (commits() - 1);
     }
 
     /** Returns the number of all requests, including those of the warm-up. */

@@ -10,13 +10,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Whole durable calls on the tables of a new installation, beside the inbox tables that users would write. */
 final class InboxPart implements Part {
     private static final int RECORDS_FOR_SIZE = 3000;
 
     private final Map<String, Grid> ratiosByRival = new LinkedHashMap<>();
+    private final Grid toPrevious = new Grid();
+    private final Grid ofPrevious = new Grid();
     private final Grid sizes = new Grid();
 
     @Override
@@ -34,6 +35,9 @@ final class InboxPart implements Part {
                 setting.report(),
                 Page.INTERNALS,
                 "Compared with " + rival + ", with " + Selection.callers() + " callers"));
+        String release = "release " + PreviousRelease.VERSION;
+        toPrevious.publish(setting.report(), Page.INTERNALS, "Compared with " + release);
+        ofPrevious.report(setting.report(), "The " + release + ", compared with a complete inbox");
         sizes.publish(setting.report(), "Bytes of a reserved call with a result");
     }
 
@@ -57,39 +61,47 @@ final class InboxPart implements Part {
             }
         }
         try (InboxApplications applications = new InboxApplications(server, port, database)) {
-            List<InboxRows.Pair> pairs = new ArrayList<>();
+            List<InboxApplications.Row> found = new ArrayList<>();
             for (String row : rows) {
-                pairs.addAll(applications.pairs(row));
+                found.addAll(applications.find(row));
             }
-            if (pairs.isEmpty()) {
+            if (found.isEmpty()) {
                 return;
             }
-            Way.warmUp(pairs.stream()
-                    .flatMap(pair -> Stream.of(pair.library(), pair.rival()))
-                    .toList());
-            server.analyze(database);
-            for (InboxRows.Pair pair : pairs) {
-                compare(setting, server, pair);
+            Way.warmUp(found.stream().flatMap(InboxApplications.Row::ways).toList());
+            applications.analyze();
+            for (InboxApplications.Row row : found) {
+                compare(setting, server, row);
             }
         }
     }
 
-    private void compare(Setting setting, DatabaseUnderTest server, InboxRows.Pair pair) throws Exception {
+    private void compare(Setting setting, DatabaseUnderTest server, InboxApplications.Row row) throws Exception {
+        // More callers take other branches, for which the JIT compiler starts again.
+        Meter.warmUp(meters(server, row, Load.of(Selection.callers(), Duration.ofMillis(400))));
         // The callers of a slice start together, which favours groups. So more callers get a longer slice.
         Load load = Load.of(Selection.callers(), Rounds.SLICE.multipliedBy(Math.max(1, Selection.callers() / 8)));
-        Meter library = new Meter(server, pair.executions(), pair.library(), load);
-        Meter rival = new Meter(server, pair.executions(), pair.rival(), load);
-        // More callers take other branches, for which the JIT compiler starts again.
-        Load halfSecond = Load.of(Selection.callers(), Duration.ofMillis(500));
-        Load.untilCompiled(() -> new Meter(server, pair.executions(), pair.library(), halfSecond).slice()
-                + new Meter(server, pair.executions(), pair.rival(), halfSecond).slice());
+        List<Meter> meters = meters(server, row, load);
+        List<Series> rates = Meter.rates(setting.length(), meters);
+        String name = row.pair().library().name();
         ratiosByRival
-                .computeIfAbsent(pair.rival().name(), any -> new Grid())
-                .add(
-                        pair.library().name(),
-                        server.name(),
-                        Rounds.ratio(setting.length(), library::slice, rival::slice));
-        setting.report().costs(server.name(), library, rival);
+                .computeIfAbsent(row.pair().rival().name(), any -> new Grid())
+                .add(name, server.name(), rates.getFirst().over(rates.getLast()));
+        if (row.previous().isPresent()) {
+            ofPrevious.add(name, server.name(), rates.get(1).over(rates.getLast()));
+            toPrevious.add(name, server.name(), rates.getFirst().over(rates.get(1)));
+        }
+        setting.report().costs(server.name(), meters);
+    }
+
+    /** Returns the meters of the library, of the previous release if the row has it, and of the rival. */
+    private static List<Meter> meters(DatabaseUnderTest server, InboxApplications.Row row, Load load) {
+        List<Meter> meters = new ArrayList<>();
+        meters.add(new Meter(server, row.pair().executions(), row.pair().library(), load));
+        row.previous()
+                .ifPresent(previous -> meters.add(new Meter(server, previous.executions(), previous.way(), load)));
+        meters.add(new Meter(server, row.pair().executions(), row.pair().rival(), load));
+        return meters;
     }
 
     /** While the table holds no other records, so that all its pages belong to these. */

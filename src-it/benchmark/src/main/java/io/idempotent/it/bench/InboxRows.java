@@ -90,6 +90,10 @@ final class InboxRows implements AutoCloseable {
         };
     }
 
+    static boolean isWithCompleteInbox(Pair pair) {
+        return pair.rival().name().equals(COMPLETE);
+    }
+
     /** Compares both the library and the complete inbox with the transaction alone. */
     private List<Pair> orders() {
         TransactionalCaller caller = application.bean(TransactionalCaller.class);

@@ -4,10 +4,14 @@ package io.idempotent.it.bench;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
 
 /** Measures the processor time of the thread that makes a Java call. The database's own time is not included. */
@@ -26,42 +30,72 @@ final class JavaCosts {
     }
 
     List<CostsPart.Cell> measure(List<Integer> factors) throws Exception {
-        String database = postgres.createDatabase();
-        for (String table : HandWrittenFeatures.TABLES) {
-            postgres.execute(database, table);
-        }
-        try (DurableApplication application = new DurableApplication(postgres, postgres.port(), database, Map.of())) {
-            LongSupplier runs = application.bean(Ledger.class)::runs;
-            List<JavaFeatures.Pair> pairs = new JavaFeatures(application).at(factors);
-            Load.untilCompiled(() -> warmUp(pairs, runs));
+        String database = createDatabase();
+        String databaseOfPrevious = createDatabase();
+        try (DurableApplication application = new DurableApplication(postgres, postgres.port(), database, Map.of());
+                Calls previous = PreviousRelease.start(
+                        postgres.inboxSql(),
+                        postgres.pool(postgres.port(), databaseOfPrevious),
+                        Map.of(),
+                        Workload.ONE_INSERT)) {
+            Ledger ledger = application.bean(Ledger.class);
+            LongSupplier runs = () -> ledger.runs() + previous.executions();
+            Iterator<Callable<?>> earlier = previous.ofFeatures(factors).iterator();
+            List<Feature> features = new ArrayList<>();
+            for (JavaFeatures.Pair pair : new JavaFeatures(application).at(factors)) {
+                features.add(new Feature(pair, pair.library().inPreviousRelease(earlier.next())));
+            }
+            Load.untilCompiled(() -> warmUp(features, runs));
             postgres.analyze(database);
+            postgres.analyze(databaseOfPrevious);
             List<CostsPart.Cell> cells = new ArrayList<>();
-            for (JavaFeatures.Pair pair : pairs) {
-                cells.add(new CostsPart.Cell(pair.feature(), pair.factor(), compare(pair, runs)));
+            for (Feature feature : features) {
+                cells.add(compare(feature, runs));
             }
             return cells;
         }
     }
 
-    private static boolean warmUp(List<JavaFeatures.Pair> pairs, LongSupplier runs) throws Exception {
-        for (JavaFeatures.Pair pair : pairs) {
-            nanosPerCall(pair.library(), runs, WARM_UP_SLICE);
-            nanosPerCall(pair.rival(), runs, WARM_UP_SLICE);
+    private record Feature(JavaFeatures.Pair pair, Way previous) {}
+
+    private String createDatabase() throws SQLException {
+        String database = postgres.createDatabase();
+        for (String table : HandWrittenFeatures.TABLES) {
+            postgres.execute(database, table);
+        }
+        return database;
+    }
+
+    private static boolean warmUp(List<Feature> features, LongSupplier runs) throws Exception {
+        for (Feature feature : features) {
+            for (Way way : List.of(
+                    feature.pair().library(), feature.previous(), feature.pair().rival())) {
+                nanosPerCall(way, runs, WARM_UP_SLICE);
+            }
         }
         return true;
     }
 
-    private Series compare(JavaFeatures.Pair pair, LongSupplier runs) throws Exception {
+    private CostsPart.Cell compare(Feature feature, LongSupplier runs) throws Exception {
+        JavaFeatures.Pair pair = feature.pair();
         Series library = new Series(new ArrayList<>());
+        Series previous = new Series(new ArrayList<>());
         Series rival = new Series(new ArrayList<>());
         for (int round = 0; round < Math.max(1, length.inProportion(ROUNDS)); round++) {
             library.values().add(nanosPerCall(pair.library(), runs, SLICE));
+            previous.values().add(nanosPerCall(feature.previous(), runs, SLICE));
             rival.values().add(nanosPerCall(pair.rival(), runs, SLICE));
         }
         System.out.printf(
-                "  %s, size %d: %,.0f and %,.0f µs%n",
-                pair.feature(), pair.factor(), library.median() / 1000, rival.median() / 1000);
-        return library.over(rival);
+                "  %s, size %d: %,.0f µs, %,.0f in %s, and %,.0f by hand%n",
+                pair.feature(),
+                pair.factor(),
+                library.median() / 1000,
+                previous.median() / 1000,
+                PreviousRelease.VERSION,
+                rival.median() / 1000);
+        return new CostsPart.Cell(
+                pair.feature(), pair.factor(), library.over(rival), Optional.of(library.over(previous)));
     }
 
     /** Fails if the work has run more or less often than the way promises. */

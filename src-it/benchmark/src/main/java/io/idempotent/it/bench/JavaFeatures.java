@@ -28,6 +28,8 @@ final class JavaFeatures {
     /** A feature at a multiple of its usual size. */
     record Pair(String feature, int factor, Way library, Way rival) {}
 
+    record PricedLine(String article, Map<String, BigDecimal> prices) {}
+
     private final Jsonb json = JsonbBuilder.create();
     private final SampleValues samples = new SampleValues();
     private final DurableApplication application;
@@ -143,6 +145,15 @@ final class JavaFeatures {
                 "50 maps of `Object`, in and out",
                 call(new TypeLiteral<List<Map<String, Object>>>() {}, rows, rows),
                 inbox(asJson(rows), asJson(rows)));
+
+        Map<String, BigDecimal> priceList = samples.prices(50);
+        List<PricedLine> lines = order.lines().stream()
+                .map(line -> new PricedLine(line.article(), priceList))
+                .toList();
+        add(
+                "payload of 50 lines that share a map of 50",
+                call(text, lines, ""),
+                inbox(() -> utf8(lines.toString()), () -> NOTHING));
     }
 
     private void addBatches() {

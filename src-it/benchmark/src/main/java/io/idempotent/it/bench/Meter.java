@@ -5,6 +5,7 @@ package io.idempotent.it.bench;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
 
 /** Measures slices of one {@link Way} on a database, and adds up what they cost. */
@@ -25,6 +26,21 @@ final class Meter {
         this.executions = executions;
         this.way = way.timed(latencies);
         this.load = load;
+    }
+
+    static void warmUp(List<Meter> meters) throws Exception {
+        Load.untilCompiled(() -> {
+            for (Meter meter : meters) {
+                meter.slice();
+            }
+            return true;
+        });
+    }
+
+    static List<Series> rates(Length length, List<Meter> meters) throws Exception {
+        return Rounds.rates(
+                length,
+                meters.stream().<Callable<Double>>map(meter -> meter::slice).toList());
     }
 
     /** Messages a second in one more slice. */

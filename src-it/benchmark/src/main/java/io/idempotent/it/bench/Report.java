@@ -50,9 +50,9 @@ final class Report {
     }
 
     /** What the rivals of one ratio have cost. */
-    void costs(String where, Meter library, Meter rival) {
-        System.out.println("    " + library.costs() + "\n    " + rival.costs());
-        text(where + ":\n- " + library.costs() + "\n- " + rival.costs());
+    void costs(String where, List<Meter> meters) {
+        meters.forEach(meter -> System.out.println("    " + meter.costs()));
+        text(where + ":" + meters.stream().map(meter -> "\n- " + meter.costs()).collect(Collectors.joining()));
     }
 
     private static String markdown(String title, List<String> head, List<List<String>> rows) {

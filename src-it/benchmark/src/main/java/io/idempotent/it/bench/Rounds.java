@@ -4,6 +4,7 @@ package io.idempotent.it.bench;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /** Measures two rivals by turns, in slices so short that the machine's speed hardly changes between them. */
@@ -18,14 +19,30 @@ final class Rounds {
 
     private Rounds() {}
 
-    /** The ratio of two rates in each round, until its interval is narrow. Every other round the rival goes first. */
+    /** The ratio of two rates in each round, until its interval is narrow. */
     static Series ratio(Length length, Callable<Double> library, Callable<Double> rival) throws Exception {
-        Series ratios = new Series(new ArrayList<>());
+        List<Series> rates = rates(length, List.of(library, rival));
+        return rates.getFirst().over(rates.getLast());
+    }
+
+    /** The rates of each round, until the ratio of the first to the last is narrow. Every other round runs backwards. */
+    static List<Series> rates(Length length, List<Callable<Double>> slices) throws Exception {
+        List<Series> rates =
+                slices.stream().map(_ -> new Series(new ArrayList<>())).toList();
         do {
-            ratios.values().add(library.call() / rival.call());
-            ratios.values().add(1 / rival.call() * library.call());
-        } while (ratios.values().size() < length.inProportion(MOST)
-                && (ratios.values().size() < length.inProportion(FEWEST) || ratios.high() - ratios.low() > WIDTH));
-        return ratios;
+            for (int i = 0; i < slices.size(); i++) {
+                rates.get(i).values().add(slices.get(i).call());
+            }
+            for (int i = slices.size() - 1; i >= 0; i--) {
+                rates.get(i).values().add(slices.get(i).call());
+            }
+        } while (needsMore(length, rates.getFirst().over(rates.getLast())));
+        return rates;
+    }
+
+    private static boolean needsMore(Length length, Series ratios) {
+        int rounds = ratios.values().size();
+        return rounds < length.inProportion(MOST)
+                && (rounds < length.inProportion(FEWEST) || ratios.high() - ratios.low() > WIDTH);
     }
 }

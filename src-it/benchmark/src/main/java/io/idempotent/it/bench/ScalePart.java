@@ -46,7 +46,7 @@ final class ScalePart implements Part {
                 "reserved calls, compared with an empty table",
                 COLUMN,
                 Rounds.ratio(setting.length(), full::slice, empty::slice));
-        setting.report().costs(COLUMN, full, empty);
+        setting.report().costs(COLUMN, List.of(full, empty));
     }
 
     /** A slice lasts from one step of the purge to the next. The purge does not see the slices in between. */
@@ -74,7 +74,7 @@ final class ScalePart implements Part {
                 COLUMN,
                 Rounds.ratio(setting.length(), withStep, quiet::slice));
         results.add("records purged per record added", COLUMN, perCall);
-        setting.report().costs(COLUMN, purging, quiet);
+        setting.report().costs(COLUMN, List.of(purging, quiet));
     }
 
     private static Meter meter(PostgresUnderTest server, String name, DurableApplication application, Duration slice) {

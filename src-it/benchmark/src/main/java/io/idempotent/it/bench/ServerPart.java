@@ -58,8 +58,7 @@ final class ServerPart implements Part {
                     LedgerCounters counters = new LedgerCounters(postgres, database)) {
                 OrderRequests requests = new OrderRequests(server.address(), counters);
                 requests.checkThatInboxReplays();
-                List<HttpTable> tables =
-                        List.of(requests.withJpa(), requests.small(), requests.large(Selection.lines()));
+                List<HttpTable> tables = List.of(requests.small(), requests.large(Selection.lines()));
                 HttpRivals rivals = new HttpRivals(tables.stream()
                         .flatMap(table -> table.rivals().all().stream())
                         .toList());
@@ -101,10 +100,12 @@ final class ServerPart implements Part {
                 .toList();
     }
 
-    /** Deploys the application three times: without Redisson, with it, and with the distant database. */
+    /** Deploys the application without Redisson, with it, and with the distant database, and deploys the rivals. */
     private static PayaraMicro start(Path directory, List<String> pool, RedisUnderTest redis) throws IOException {
         Map<String, WebArchive> wars = new LinkedHashMap<>();
         wars.put(OrderRequests.SQL, pack(Libraries.own(), LOCAL_DATASOURCE, ""));
+        wars.put(OrderRequests.RIVALS, packWithoutLibrary(LOCAL_DATASOURCE));
+        wars.put(OrderRequests.DISTANT_RIVALS, packWithoutLibrary(DISTANT_DATASOURCE));
         wars.put(OrderRequests.DISTANT, pack(Libraries.own(), DISTANT_DATASOURCE, ""));
         wars.put(
                 OrderRequests.REDIS,
@@ -135,6 +136,11 @@ final class ServerPart implements Part {
         PayaraMicro server = PayaraMicro.startForBenchmark(directory, switches, readyPaths.get(0), Map.of());
         readyPaths.forEach(server::await);
         return server;
+    }
+
+    /** Java ignores an annotation whose class is missing, so this WAR has the same resources. */
+    static WebArchive packWithoutLibrary(String datasource) {
+        return pack(Libraries.of(List.of()), datasource, "");
     }
 
     static WebArchive pack(Libraries libraries, String datasource, String setting) {

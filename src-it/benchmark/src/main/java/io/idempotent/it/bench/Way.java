@@ -4,6 +4,7 @@ package io.idempotent.it.bench;
 
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -60,6 +61,11 @@ record Way(String name, int messages, int runs, Load.Work work) {
                 way.work.call(caller, number);
             }
         });
+    }
+
+    /** Returns the same way in the previous release, which makes this call. */
+    Way inPreviousRelease(Callable<?> call) {
+        return new Way(name + ", in " + PreviousRelease.VERSION, messages, runs, (caller, number) -> call.call());
     }
 
     Way timed(Latencies latencies) {
