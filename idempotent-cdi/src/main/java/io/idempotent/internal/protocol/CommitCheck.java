@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import io.idempotent.TransactionLostException;
 import io.idempotent.internal.protocol.store.TransactionGuard;
 import io.idempotent.internal.support.settings.Message;
-import io.idempotent.spi.Hold;
+import io.idempotent.spi.Owner;
 import io.idempotent.spi.Transition;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +72,7 @@ public final class CommitCheck {
         if (leavesRecord && guard.expectsXaBranches()) {
             return () -> guard.confirmRecord(attempt.hold());
         }
-        Hold marker = TransactionGuard.newMarker();
+        Owner marker = Owner.fresh();
         CommitPoint.requireApplied(attempt, guard.mark(marker));
         return () -> guard.confirmMarker(marker);
     }

@@ -50,7 +50,7 @@ final class RollbackMarker {
             return;
         }
         Owner row = Owner.fresh();
-        CommitPoint.requireApplied(attempt, guard.insertWitness(row));
+        CommitPoint.requireApplied(attempt, guard.mark(row));
         RollbackMarker marker = new RollbackMarker(attempt, guard, row);
         transaction.put(keyOf(attempt), marker);
         if (database.canWriteDuringCommit()) {
@@ -68,7 +68,7 @@ final class RollbackMarker {
         if (isRemoved.getAndSet(true)) {
             return;
         }
-        Transition reply = guard.deleteWitness(row);
+        Transition reply = guard.unmark(row);
         if (reply == Transition.NOT_OWNER) {
             attempt.warnings().each(Message.ROLLED_BACK_BY_DATABASE, LOST);
             throw TransactionLostException.rolledBack(attempt.operationName(), LOST + ".", null);

@@ -3,7 +3,9 @@
 package io.idempotent.internal.server;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -12,6 +14,7 @@ import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.internal.support.settings.ServerLookup;
 import io.idempotent.internal.support.settings.Warnings;
+import io.idempotent.internal.support.types.PerClass;
 
 /**
  * An optional product whose classes or members the library looks up by name. If the product is present and such a name
@@ -24,6 +27,10 @@ import io.idempotent.internal.support.settings.Warnings;
  */
 public record Product(String name, String consequence) {
     private static final Set<Product> REPORTED = ConcurrentHashMap.newKeySet();
+
+    // Each commit of an entity needs a dozen members, and reflection copies each one that it returns.
+    private static final PerClass<Map<String, Method>> METHODS = new PerClass<>(_ -> new ConcurrentHashMap<>());
+    private static final PerClass<Map<String, Field>> FIELDS = new PerClass<>(_ -> new ConcurrentHashMap<>());
 
     /** Warns that the product lacks a class or member. The caller has already found that the product is present. */
     public void warnOfMissing(String missing) {
@@ -70,7 +77,18 @@ public record Product(String name, String consequence) {
 
     /** Calls a public method without parameters. */
     public static Object call(Object target, String method) throws ReflectiveOperationException {
-        return target.getClass().getMethod(method).invoke(target);
+        return findMethod(target.getClass(), method).invoke(target);
+    }
+
+    /** Returns a public method. Each name must always be asked for with the same parameters. */
+    public static Method findMethod(Class<?> type, String name, Class<?>... parameters) throws NoSuchMethodException {
+        Map<String, Method> known = METHODS.get(type);
+        Method method = known.get(name);
+        if (method == null) {
+            method = type.getMethod(name, parameters);
+            known.put(name, method);
+        }
+        return method;
     }
 
     /** Reads a field of any visibility. */
@@ -80,6 +98,16 @@ public record Product(String name, String consequence) {
 
     /** Returns an accessible field of the class, or of a superclass. */
     public static Field findField(Class<?> type, String name) throws NoSuchFieldException {
+        Map<String, Field> known = FIELDS.get(type);
+        Field field = known.get(name);
+        if (field == null) {
+            field = searchField(type, name);
+            known.put(name, field);
+        }
+        return field;
+    }
+
+    private static Field searchField(Class<?> type, String name) throws NoSuchFieldException {
         try {
             Field field = type.getDeclaredField(name);
             field.setAccessible(true);
@@ -88,7 +116,7 @@ public record Product(String name, String consequence) {
             if (type.getSuperclass() == null) {
                 throw notHere;
             }
-            return findField(type.getSuperclass(), name);
+            return searchField(type.getSuperclass(), name);
         }
     }
 }

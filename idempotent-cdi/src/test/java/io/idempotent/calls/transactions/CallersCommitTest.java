@@ -196,7 +196,7 @@ class CallersCommitTest {
     @Test
     void databaseThatTakesNoWrites_isNoFaultOfItemsWithoutAKey() {
         IdempotentOperation<Void> book = withOptionalKey("read-only");
-        List<String> tables = List.of("ledger", "idempotency_reservation");
+        List<String> tables = List.of("ledger", "idempotency_reservation", "idempotency_lease");
         tables.forEach(table ->
                 application.execute("ALTER TABLE %s ADD CONSTRAINT no_%<s CHECK (1 = 0) NOCHECK".formatted(table)));
         try {

@@ -13,9 +13,11 @@ import io.idempotent.IdempotentOperation;
 import io.idempotent.WhenSucceeded;
 import io.idempotent.calls.Ledger;
 import io.idempotent.testing.Application;
+import io.idempotent.testing.JtaServer;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.TestDatabase;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,11 +30,14 @@ class GeneratedIdTest {
         this.database = database;
     }
 
-    @Test
-    void callLockAndBatch_seeTheCallersId_andSoDoesTheCallerAfterThem() throws Exception {
+    /** The manual recommends that option for MariaDB and MySQL, and PostgreSQL's driver ignores it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "&useServerPrepStmts=true"})
+    void callLockAndBatch_seeTheCallersId_andSoDoesTheCallerAfterThem(String option) throws Exception {
         Map<String, String> settings =
                 Map.of("idempotent.datasource", "default", "idempotent.suppress-checks", "*:735");
-        try (Application application = Application.start(database, settings, Ledger.class)) {
+        try (Application application =
+                Application.start(database, JtaServer.pool(database.newUrl() + option, 10), settings, Ledger.class)) {
             boolean isPostgres = database == TestDatabase.POSTGRESQL;
             application.execute(Ledger.table(database));
             application.execute(

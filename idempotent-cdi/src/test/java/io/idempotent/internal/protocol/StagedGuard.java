@@ -7,13 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
 import io.idempotent.internal.protocol.store.TransactionGuard;
-import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
-import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.Owner;
 import io.idempotent.spi.Transition;
@@ -23,7 +20,7 @@ public final class StagedGuard implements TransactionGuard {
     /** What a rollback has left of each record that it has undone. */
     public final Map<Digest, Written> undone = new HashMap<>();
 
-    public final List<Hold> markers = new ArrayList<>();
+    public final List<Owner> markers = new ArrayList<>();
     public final List<Digest> releasedClaims = new ArrayList<>();
 
     public boolean mayRestart;
@@ -127,27 +124,13 @@ public final class StagedGuard implements TransactionGuard {
     }
 
     @Override
-    public Transition mark(Hold marker) {
+    public Transition mark(Owner marker) {
         markers.add(marker);
         return reply;
     }
 
     @Override
-    public Transition insertWitness(Owner witness) {
-        return mark(markerOf(witness));
-    }
-
-    @Override
-    public Transition deleteWitness(Owner witness) {
-        return unmark(markerOf(witness));
-    }
-
-    private static Hold markerOf(Owner witness) {
-        return new Hold(new Digest(Bytes.of(new byte[Digest.LENGTH])), Fingerprint.NONE, witness, OptionalLong.empty());
-    }
-
-    @Override
-    public Transition unmark(Hold marker) {
+    public Transition unmark(Owner marker) {
         return confirmMarker(marker);
     }
 
@@ -162,7 +145,7 @@ public final class StagedGuard implements TransactionGuard {
     }
 
     @Override
-    public Transition confirmMarker(Hold marker) {
+    public Transition confirmMarker(Owner marker) {
         return markers.remove(marker) ? reply : Transition.NOT_OWNER;
     }
 }

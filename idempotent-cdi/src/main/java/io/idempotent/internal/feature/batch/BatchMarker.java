@@ -8,7 +8,7 @@ import io.idempotent.TransactionLostException;
 import io.idempotent.internal.protocol.operation.Call;
 import io.idempotent.internal.protocol.store.DatabaseStore;
 import io.idempotent.internal.protocol.store.TransactionGuard;
-import io.idempotent.spi.Hold;
+import io.idempotent.spi.Owner;
 import io.idempotent.spi.Transition;
 
 /**
@@ -18,7 +18,7 @@ import io.idempotent.spi.Transition;
  * <p>Only a database that can silently continue in a new transaction ({@link TransactionGuard#mayRestart}) needs the
  * row. In such a database, a deadlock that one item catches would otherwise undo the earlier items unnoticed.
  */
-record BatchMarker(String operation, TransactionGuard guard, Hold hold) {
+record BatchMarker(String operation, TransactionGuard guard, Owner row) {
 
     /**
      * Inserts the temporary row that reveals a later rollback of the calling thread's transaction. Returns empty if the
@@ -29,16 +29,16 @@ record BatchMarker(String operation, TransactionGuard guard, Hold hold) {
                 .map(DatabaseStore::guard)
                 .filter(TransactionGuard::mayRestart)
                 .map(guard -> {
-                    Hold hold = TransactionGuard.newMarker();
-                    BatchMarker marker = new BatchMarker(call.operation().name(), guard, hold);
-                    requireApplied(marker.operation, guard.mark(hold));
+                    Owner row = Owner.fresh();
+                    BatchMarker marker = new BatchMarker(call.operation().name(), guard, row);
+                    requireApplied(marker.operation, guard.mark(row));
                     return marker;
                 });
     }
 
     /** Deletes the temporary row. Throws if the row is missing, because the database has then rolled the batch back. */
     void remove() {
-        requireApplied(operation, guard.unmark(hold));
+        requireApplied(operation, guard.unmark(row));
     }
 
     static void requireApplied(String operation, Transition reply) {

@@ -4,12 +4,9 @@ package io.idempotent.internal.protocol.store;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.concurrent.ThreadLocalRandom;
 
 import io.idempotent.spi.Bytes;
 import io.idempotent.spi.Digest;
-import io.idempotent.spi.Fingerprint;
 import io.idempotent.spi.Hold;
 import io.idempotent.spi.IdempotencyStore;
 import io.idempotent.spi.Owner;
@@ -155,40 +152,17 @@ public interface TransactionGuard {
     Transition releaseProvisional(List<Cleanup> claims);
 
     /**
-     * Creates the identity of a temporary row for {@link #mark}. Its digest is random, so that it collides with no real
-     * record.
-     */
-    static Hold newMarker() {
-        byte[] digest = new byte[Digest.LENGTH];
-        ThreadLocalRandom.current().nextBytes(digest);
-        return new Hold(new Digest(Bytes.of(digest)), Fingerprint.NONE, Owner.fresh(), OptionalLong.empty());
-    }
-
-    /**
-     * Inserts a temporary row in the calling thread's transaction, so that {@link #unmark} can later detect a rollback
-     * by the row's absence. This is needed if the transaction writes no record whose loss would show the rollback.
+     * Inserts a temporary row, a <em>marker</em>, in the calling thread's transaction, so that {@link #unmark} can later
+     * detect a rollback by the row's absence. This is needed if the transaction writes no record whose loss would show
+     * the rollback. A marker lies apart from the records, so it neither waits for their locks nor blocks them.
      *
-     * @param marker identifies the row; no real record may have its digest
+     * @param marker a fresh id
      * @return {@code APPLIED}, or a reply that the database is unavailable
      */
-    Transition mark(Hold marker);
+    Transition mark(Owner marker);
 
-    /**
-     * Like {@link #mark}, for a row that stays while a method runs. It lies apart from the records, so it neither waits
-     * for their locks nor blocks a statement that searches them.
-     *
-     * @param witness a fresh id
-     */
-    Transition insertWitness(Owner witness);
-
-    /** Deletes that row. Returns {@code NOT_OWNER} if it is missing, which means that the database has rolled back. */
-    Transition deleteWitness(Owner witness);
-
-    /**
-     * Deletes the temporary row that {@link #mark} inserted. Returns {@code NOT_OWNER} if the row is missing, which
-     * means that the database has rolled back.
-     */
-    Transition unmark(Hold marker);
+    /** Deletes a marker. Returns {@code NOT_OWNER} if it is missing, which means that the database has rolled back. */
+    Transition unmark(Owner marker);
 
     /** Returns whether the transaction manager can report a commit that the database has not made. */
     boolean mayLoseCommits();
@@ -200,7 +174,7 @@ public interface TransactionGuard {
      * Returns {@code APPLIED} only if the temporary row of {@link #mark} is committed, and deletes that row. Call it
      * after the transaction has ended.
      */
-    Transition confirmMarker(Hold marker);
+    Transition confirmMarker(Owner marker);
 
     /**
      * Returns the {@link TransactionGuard} for the store's database, or empty if the store has no database or the

@@ -36,12 +36,12 @@ final class EclipseLinkUnit {
     private EclipseLinkUnit(Object unit, boolean isConnected) throws ReflectiveOperationException {
         this.unit = unit;
         this.isWithinFlush = Product.findField(unit.getClass(), "isWithinFlush");
-        this.setHasWritten = unit.getClass().getMethod("setWasTransactionBegunPrematurely", boolean.class);
+        this.setHasWritten = Product.findMethod(unit.getClass(), "setWasTransactionBegunPrematurely", boolean.class);
         Object changes = Product.call(unit, "getUnitOfWorkChangeSet");
         this.hasWritten = isConnected || (changes != null && (Boolean) Product.call(changes, "hasChanges"));
         this.transactionLock = Product.call(Product.call(unit, "getParent"), "getTransactionMutex");
-        this.acquire = transactionLock.getClass().getMethod("acquire");
-        this.release = transactionLock.getClass().getMethod("release");
+        this.acquire = Product.findMethod(transactionLock.getClass(), "acquire");
+        this.release = Product.findMethod(transactionLock.getClass(), "release");
     }
 
     /**

@@ -94,6 +94,14 @@ public interface ClaimDialect {
     }
 
     /**
+     * Returns a variant of {@link SqlStatement#TAKE_OVER} that finds a row by its digest, provided that a commit has
+     * released it, and returns its fencing token. Returns empty if such a search would lock a gap in the index.
+     */
+    default Optional<Sql> takeOverReleased() {
+        return Optional.empty();
+    }
+
+    /**
      * Finds out, after a write of a key's row has run into a lock, whether a call with the same key holds that lock.
      * Returns false if the lock was taken for a key that is adjacent in the index, or has been released in the
      * meantime.

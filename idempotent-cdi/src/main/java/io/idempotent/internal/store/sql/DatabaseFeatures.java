@@ -43,12 +43,21 @@ public record DatabaseFeatures(
         /** Several schemas have the library's tables, so two threads may reach different tables with one statement. */
         SEVERAL_SCHEMAS,
         /** The database user may read the id of a transaction. */
-        TRANSACTION_IDS
+        TRANSACTION_IDS,
+        /** The partial index for expired leases omits the records that a client's key encrypts. */
+        NARROW_LEASE_INDEX,
+        /** An insert can keep the id that its session has generated last, without further statements. */
+        INSERTS_KEEP_ID
     }
 
     public DatabaseFeatures with(Feature feature) {
+        return with(feature, true);
+    }
+
+    public DatabaseFeatures with(Feature feature, boolean isPresent) {
         Set<Feature> all = EnumSet.of(feature);
         all.addAll(found);
+        all.removeIf(each -> each == feature && !isPresent);
         return new DatabaseFeatures(encodingOfTables, encoding, payaraPool, Set.copyOf(all));
     }
 

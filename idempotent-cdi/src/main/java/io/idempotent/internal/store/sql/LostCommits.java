@@ -5,11 +5,10 @@ package io.idempotent.internal.store.sql;
 import java.sql.SQLException;
 import java.util.concurrent.Callable;
 
-import io.idempotent.internal.protocol.store.TransactionGuard;
 import io.idempotent.internal.store.sql.DatabaseFeatures.Feature;
 import io.idempotent.internal.store.sql.Session.SqlFunction;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
-import io.idempotent.spi.Hold;
+import io.idempotent.spi.Owner;
 import io.idempotent.spi.Transition;
 
 /**
@@ -25,9 +24,9 @@ public record LostCommits(SqlDatabase database) {
         if (!database.has(Feature.LOST_COMMITS)) {
             return database.inNewTransaction(work);
         }
-        Hold marker = TransactionGuard.newMarker();
+        Owner marker = Owner.fresh();
         T result = database.inNewTransaction(session -> {
-            session.update(SqlStatement.INSERT_MARKER, SqlTransactionGuard.markerRow(marker));
+            session.update(SqlStatement.INSERT_MARKER, MarkerRow.of(marker));
             return work.apply(session);
         });
         if (!removes(marker)) {
@@ -44,8 +43,8 @@ public record LostCommits(SqlDatabase database) {
         return database.read(query) || database.inNewTransaction(query);
     }
 
-    boolean removes(Hold marker) throws Exception {
-        return database.inNewTransaction(session -> session.update(SqlStatement.DELETE_MARKER, Row.parameters(marker)))
+    boolean removes(Owner marker) throws Exception {
+        return database.inNewTransaction(session -> session.update(SqlStatement.DELETE_MARKER, MarkerRow.of(marker)))
                 == 1;
     }
 

@@ -14,10 +14,7 @@ public enum Migration {
     FINGERPRINT_BY_NAME(
             2,
             List.of("fingerprint_by_name", "of_method"),
-            "a retry is rejected if a release has added a component to its payload, or reordered its components, and a change of an operation's name is not reported"),
-
-    /** A partial index for expired leases omits the records that a client's key encrypts. */
-    NARROW_LEASE_INDEX(7, List.of(), "a call with a header key or token writes to each index twice");
+            "a retry is rejected if a release has added a component to its payload, or reordered its components, and a change of an operation's name is not reported");
 
     private final int number;
 
@@ -30,11 +27,6 @@ public enum Migration {
         this.number = number;
         this.columns = columns;
         this.withoutIt = withoutIt;
-    }
-
-    /** Returns the migrations that add columns. The library runs these, and warns if one is missing. */
-    public static List<Migration> addingColumns() {
-        return Arrays.stream(values()).filter(each -> !each.columns.isEmpty()).toList();
     }
 
     static Migration numbered(int number) {

@@ -16,7 +16,15 @@ import io.idempotent.spi.Digest;
 final class RecentKeys {
     private static final int MAX_KEYS = 10_000;
 
-    private final Map<Digest, Boolean> hasRow = LruMaps.create(MAX_KEYS);
+    private enum Known {
+        SEEN,
+        /** The key has a committed row. */
+        HAS_ROW,
+        /** A commit of this node has released the key's reserved row, and no call here has asked for the key since. */
+        RELEASED
+    }
+
+    private final Map<Digest, Known> keys = LruMaps.create(MAX_KEYS);
     private volatile boolean lastWasDuplicate;
 
     /**
@@ -26,7 +34,7 @@ final class RecentKeys {
      * reads a topic again.
      */
     KeyHint forReservation(Digest digest, KeyHint hint) {
-        return hint == KeyHint.UNKNOWN && (hasRow.putIfAbsent(digest, false) != null || lastWasDuplicate)
+        return hint == KeyHint.UNKNOWN && (keys.putIfAbsent(digest, Known.SEEN) != null || lastWasDuplicate)
                 ? KeyHint.REPEATED
                 : hint;
     }
@@ -40,11 +48,11 @@ final class RecentKeys {
      * the key.
      */
     KeyHint forClaim(Digest digest, KeyHint hint) {
-        return hasRow.getOrDefault(digest, false) ? KeyHint.REPEATED : hint;
+        return keys.getOrDefault(digest, Known.SEEN) != Known.SEEN ? KeyHint.REPEATED : hint;
     }
 
     boolean contains(Digest digest) {
-        return hasRow.containsKey(digest);
+        return keys.containsKey(digest);
     }
 
     void replied(Acquisition reply) {
@@ -52,6 +60,15 @@ final class RecentKeys {
     }
 
     void rowFound(Digest digest) {
-        hasRow.put(digest, true);
+        keys.put(digest, Known.HAS_ROW);
+    }
+
+    void released(Digest digest) {
+        keys.put(digest, Known.RELEASED);
+    }
+
+    /** Returns true for the first call that asks for a key after {@link #released}. */
+    boolean takeRelease(Digest digest) {
+        return keys.replace(digest, Known.RELEASED, Known.HAS_ROW);
     }
 }

@@ -191,6 +191,14 @@ final class ReservationWriter {
         return won;
     }
 
+    /** Takes the key's row over without reading it. Returns empty unless a commit had released that row. */
+    Optional<Row.FencingToken> takeOverReleased(Session session, Sql update) throws SQLException {
+        connectedAt = System.nanoTime();
+        Optional<Row.FencingToken> fence = session.first(update, Row.FencingToken::read, parameters());
+        wrote.compareAndSet(false, fence.isPresent());
+        return fence;
+    }
+
     /** Deletes a free row and inserts the reservation. Returns the new id, or empty if the row has changed. */
     Optional<Long> replace(Session session, Row row) throws SQLException {
         boolean isDeleted =

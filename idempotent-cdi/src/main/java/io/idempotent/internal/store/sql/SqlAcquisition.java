@@ -19,6 +19,7 @@ import io.idempotent.internal.store.sql.DatabaseFeatures.Feature;
 import io.idempotent.internal.store.sql.Row.FencingToken;
 import io.idempotent.internal.store.sql.Row.State;
 import io.idempotent.internal.store.sql.StatementDialect.Fault;
+import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
 import io.idempotent.internal.support.types.NotThreadSafe;
 import io.idempotent.spi.Acquisition;
@@ -65,6 +66,20 @@ final class SqlAcquisition {
      */
     Acquisition run(Callable<Boolean> readsFirst) {
         return tryOnce(readsFirst, failure -> tryOnce(readsFirst, this::reportUnavailable));
+    }
+
+    /**
+     * Tries to reserve a key that was free when this node last saw it, as a lock usually is. Returns empty if the key
+     * needs the ordinary steps of {@link #run}.
+     */
+    Optional<Acquisition> takeOverReleased(Sql update) {
+        try {
+            Optional<Acquisition> reply = database.inNewTransaction(session -> writer.takeOverReleased(session, update))
+                    .map(fence -> replyAcquired(fence, false));
+            return reply.isPresent() && isLost(reply.get()) ? Optional.empty() : reply;
+        } catch (Exception failure) {
+            return recoverFromFailure(failure);
+        }
     }
 
     /**

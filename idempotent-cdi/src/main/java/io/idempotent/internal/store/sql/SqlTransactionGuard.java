@@ -29,12 +29,6 @@ import io.idempotent.spi.Transition;
  */
 record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     /**
-     * The retention of a marker row, which a transaction inserts temporarily to detect that it was rolled back. The
-     * retention is longer than any batch runs, so that no purge tries to delete the row and waits for its lock.
-     */
-    private static final Duration MARKER_RETENTION = Duration.ofDays(1);
-
-    /**
      * The time that other threads get to roll back their aborted transactions, before {@link #hasNoAbortedTransaction}
      * returns false.
      */
@@ -178,9 +172,9 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
      * something, so this method first inserts a dummy row and deletes it again.
      */
     private Optional<String> writeAndReadId(Session session) throws SQLException {
-        Hold marker = TransactionGuard.newMarker();
-        session.update(SqlStatement.INSERT_MARKER, markerRow(marker));
-        session.update(SqlStatement.DELETE_MARKER, Row.parameters(marker));
+        Parameters marker = MarkerRow.of(Owner.fresh());
+        session.update(SqlStatement.INSERT_MARKER, marker);
+        session.update(SqlStatement.DELETE_MARKER, marker);
         return database.dialect().transactionId(session);
     }
 
@@ -262,34 +256,13 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     }
 
     @Override
-    public Transition mark(Hold marker) {
-        return changeRow(session -> session.update(SqlStatement.INSERT_MARKER, markerRow(marker)));
+    public Transition mark(Owner marker) {
+        return changeRow(session -> session.update(SqlStatement.INSERT_MARKER, MarkerRow.of(marker)));
     }
 
     @Override
-    public Transition insertWitness(Owner witness) {
-        return changeRow(session -> session.update(SqlStatement.INSERT_WITNESS, witnessRow(witness)));
-    }
-
-    @Override
-    public Transition deleteWitness(Owner witness) {
-        return changeRow(session -> session.update(SqlStatement.DELETE_WITNESS, witnessRow(witness)));
-    }
-
-    /** The id is negative, so that no reservation has it. */
-    private static Parameters witnessRow(Owner witness) {
-        return Parameters.of("witness", witness.id().getLeastSignificantBits() | Long.MIN_VALUE)
-                .and("owner", witness)
-                .and("retention", MARKER_RETENTION);
-    }
-
-    static Parameters markerRow(Hold marker) {
-        return Row.parameters(marker).and("fingerprint", marker.fingerprint()).and("retention", MARKER_RETENTION);
-    }
-
-    @Override
-    public Transition unmark(Hold marker) {
-        return changeRow(session -> session.update(SqlStatement.DELETE_MARKER, Row.parameters(marker)));
+    public Transition unmark(Owner marker) {
+        return changeRow(session -> session.update(SqlStatement.DELETE_MARKER, MarkerRow.of(marker)));
     }
 
     @Override
@@ -305,7 +278,7 @@ record SqlTransactionGuard(SqlDatabase database) implements TransactionGuard {
     }
 
     @Override
-    public Transition confirmMarker(Hold marker) {
+    public Transition confirmMarker(Owner marker) {
         LostCommits commits = new LostCommits(database);
         return commits.confirm(() -> commits.removes(marker));
     }

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
+import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.TextEncoding;
 
@@ -31,7 +32,7 @@ public interface StartupDialect {
         return ddl;
     }
 
-    /** Returns whether a reservation table has {@link Migration#NARROW_LEASE_INDEX}. */
+    /** Returns whether a reservation table has {@link DatabaseFeatures.Feature#NARROW_LEASE_INDEX}. */
     default boolean hasNarrowLeaseIndex(Connection connection, String table) throws SQLException {
         return false;
     }
@@ -127,4 +128,18 @@ public interface StartupDialect {
      * bytes.
      */
     Optional<String> resultLimit(Session session, int maxResult) throws SQLException;
+
+    /** Returns the optional migrations that follow the creation of the tables, because a released script never changes. */
+    default List<String> scriptsForNewTables() {
+        return List.of();
+    }
+
+    /**
+     * Tests whether an insert can keep the id that its session has generated last. The caller rolls the test back.
+     *
+     * @param reservation the parameters of a row that the test may insert
+     */
+    default boolean insertsKeepId(Session session, Parameters reservation) throws SQLException {
+        return false;
+    }
 }

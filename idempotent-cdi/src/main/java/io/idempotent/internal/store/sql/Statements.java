@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.idempotent.internal.store.sql.DatabaseFeatures.Feature;
 import io.idempotent.internal.store.sql.statement.NamedSql;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.TableNames;
@@ -17,21 +18,28 @@ import io.idempotent.internal.store.sql.statement.TableNames;
 /** Turns {@link Sql} templates into the statement text for one database, and caches that text. Thread-safe. */
 public final class Statements {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z_]+)}");
-    private static final Pattern MIGRATED = Pattern.compile("<<(\\d+):([^|>]*)\\|?([^>]*)>>");
+    private static final Pattern CONDITIONAL = Pattern.compile("<<(\\w+):([^|>]*)\\|?([^>]*)>>");
 
     private final StatementDialect dialect;
     private final SqlOptions options;
     private final Set<Migration> migrations;
+    private final Set<Feature> features;
     private final TableNames tables;
     private final Map<String, String> placeholders = new HashMap<>();
     private final Map<Sql, Own> own = new ConcurrentHashMap<>();
     private final Map<Sql, NamedSql> inCallersTransaction = new ConcurrentHashMap<>();
 
     public Statements(StatementDialect dialect, SqlOptions options, Set<Migration> migrations) {
-        this(dialect, options, migrations, TableNames.DEFAULT);
+        this(dialect, options, migrations, Set.of(), TableNames.DEFAULT);
     }
 
-    private Statements(StatementDialect dialect, SqlOptions options, Set<Migration> migrations, TableNames tables) {
+    private Statements(
+            StatementDialect dialect,
+            SqlOptions options,
+            Set<Migration> migrations,
+            Set<Feature> features,
+            TableNames tables) {
+        this.features = features;
         this.dialect = dialect;
         this.options = options;
         this.tables = tables;
@@ -45,12 +53,17 @@ public final class Statements {
      * that all other migrations add.
      */
     Statements usingOnly(Set<Migration> others) {
-        return new Statements(dialect, options, others, tables);
+        return new Statements(dialect, options, others, features, tables);
+    }
+
+    /** Returns a copy for a database with these features. */
+    Statements having(Set<Feature> others) {
+        return new Statements(dialect, options, migrations, others, tables);
     }
 
     /** Returns a copy whose statements use the given table names. */
     public Statements naming(TableNames others) {
-        return new Statements(dialect, options, migrations, others);
+        return new Statements(dialect, options, migrations, features, others);
     }
 
     TableNames tables() {
@@ -86,15 +99,20 @@ public final class Statements {
     /**
      * Fills in the placeholders of a template, including placeholders within their values. {@code <<2:text>>} becomes
      * {@code text} if migration 2 has run, and is dropped otherwise. {@code <<2:text|otherwise>>} becomes
-     * {@code otherwise} if the migration has not run.
+     * {@code otherwise} if the migration has not run. The name of a {@link Feature} can take the number's place.
      */
     String render(String template) {
-        String migrated = MIGRATED.matcher(template)
-                .replaceAll(found -> uses(Migration.numbered(Integer.parseInt(found.group(1)))) ? "$2" : "$3");
+        String chosen = CONDITIONAL.matcher(template).replaceAll(found -> holds(found.group(1)) ? "$2" : "$3");
         return PLACEHOLDER
-                .matcher(migrated)
+                .matcher(chosen)
                 .replaceAll(found ->
                         Matcher.quoteReplacement(render(Optional.ofNullable(placeholders.get(found.group(1)))
                                 .orElseThrow(() -> new IllegalStateException("No value for " + found.group())))));
+    }
+
+    private boolean holds(String condition) {
+        return Character.isDigit(condition.charAt(0))
+                ? uses(Migration.numbered(Integer.parseInt(condition)))
+                : features.contains(Feature.valueOf(condition));
     }
 }

@@ -53,10 +53,11 @@ public interface TransactionDialect {
 
     /**
      * Returns an id of the current transaction. The id changes with each commit and rollback, but not with a rollback
-     * to a savepoint. The result may be empty while the transaction has written nothing.
+     * to a savepoint. The result may be empty while the transaction has written nothing. Throws if the server
+     * has no such id.
      */
     default Optional<String> transactionId(Session session) throws SQLException {
-        return Optional.empty();
+        throw new SQLFeatureNotSupportedException();
     }
 
     /** Returns whether the current transaction holds a lock on each row that it has read, until it ends. */

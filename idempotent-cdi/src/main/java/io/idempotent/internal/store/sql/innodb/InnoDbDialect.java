@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.innodb;
 
-import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.StringJoiner;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -160,12 +158,6 @@ abstract class InnoDbDialect extends StandardDialect {
     }
 
     @Override
-    public Undo preserveGeneratedId(Connection connection) throws SQLException {
-        BigInteger id = new BigInteger(query(connection, "SELECT LAST_INSERT_ID()"));
-        return id.signum() == 0 ? Undo.NOTHING : () -> execute(connection, "DO LAST_INSERT_ID(" + id + ")");
-    }
-
-    @Override
     public Map<String, String> expressions(SqlOptions options) {
         return Map.of(
                 "now",
@@ -191,6 +183,11 @@ abstract class InnoDbDialect extends StandardDialect {
     @Override
     public String improve(String object, String ddl) {
         return object.equals(TableNames.DEFAULT.reservation()) ? ddl + " COMMENT = 'MERGE_THRESHOLD=40'" : ddl;
+    }
+
+    @Override
+    public List<String> scriptsForNewTables() {
+        return List.of("migration-4.sql");
     }
 
     @Override
@@ -220,28 +217,14 @@ abstract class InnoDbDialect extends StandardDialect {
     @Override
     public Undo setTimeouts(Connection connection, SqlOptions options) throws SQLException {
         long idleSeconds = options.idleTransactionTimeout().toSeconds();
-        return set(connection, Map.of("innodb_lock_wait_timeout", lockSeconds(options), idleTimeout, idleSeconds));
+        return new SessionChange()
+                .set(SessionChange.LOCK_TIMEOUT, lockSeconds(options))
+                .set(idleTimeout, idleSeconds)
+                .applyTo(connection);
     }
 
     static long lockSeconds(SqlOptions options) {
         return Math.max(1, options.lockWait().toSeconds());
-    }
-
-    /**
-     * Changes session variables, and returns an {@link Undo} that restores them. The old values are saved in user
-     * variables, which avoids a query but means that calls of this method must not nest.
-     */
-    static Undo set(Connection connection, Map<String, Long> variables) throws SQLException {
-        StringJoiner change = new StringJoiner(", ", "SET ", "");
-        StringJoiner restore = new StringJoiner(", ", "SET ", "");
-        variables.forEach((name, value) -> {
-            String variable = "@@SESSION." + name;
-            String saved = "@idempotent_" + name;
-            change.add(saved + " = " + variable).add(variable + " = " + value);
-            restore.add(variable + " = " + saved).add(saved + " = NULL");
-        });
-        execute(connection, change.toString());
-        return () -> execute(connection, restore.toString());
     }
 
     /**
@@ -465,7 +448,7 @@ abstract class InnoDbDialect extends StandardDialect {
     @Override
     @SuppressWarnings("try") // the resource is only there to be closed
     public void executeDdl(Connection connection, String ddl) throws SQLException {
-        try (Undo timeout = set(connection, Map.of("lock_wait_timeout", 1L))) {
+        try (Undo timeout = new SessionChange().set("lock_wait_timeout", 1).applyTo(connection)) {
             execute(connection, ddl);
         }
     }

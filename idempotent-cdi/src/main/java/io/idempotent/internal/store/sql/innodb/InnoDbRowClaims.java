@@ -6,7 +6,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -107,7 +106,7 @@ final class InnoDbRowClaims implements RowClaims {
     @Override
     public Undo allowNewerRows(Session session) throws SQLException {
         return rejectsNewerRows(session)
-                ? InnoDbDialect.set(session.connection(), Map.of(SNAPSHOT_ISOLATION, 0L))
+                ? new SessionChange().set(SNAPSHOT_ISOLATION, 0).applyTo(session.connection())
                 : Undo.NOTHING;
     }
 

@@ -4,6 +4,7 @@ package io.idempotent.internal.store.sql.innodb;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import io.idempotent.internal.store.sql.SqlOptions;
 import io.idempotent.internal.store.sql.Undo;
 import io.idempotent.internal.store.sql.standard.OldestVersion;
 import io.idempotent.internal.store.sql.standard.StandardDialect;
+import io.idempotent.internal.store.sql.statement.NamedSql;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.Sql.Locks;
@@ -48,6 +50,17 @@ public final class MariaDbDialect extends InnoDbDialect {
             MySqlClaim.INSERT,
             InnoDbRowClaims.SET_DIGEST_AND_RETIRE);
 
+    private static final String SET_STATEMENT = "SET STATEMENT ";
+
+    /**
+     * This variable is a synonym of {@code LAST_INSERT_ID()}. The server restores it after the statement, and its reply
+     * still has the id of the new row. MariaDB's manual does not promise that, so {@link #insertsKeepId} tests it.
+     */
+    private static final String KEEP_ID = "identity = 0, ";
+
+    private static final Sql INSERT_KEEPING_ID =
+            Sql.of(Locks.SEVERAL, withSettings(KEEP_ID, SqlStatement.RESERVE.template()));
+
     private static final int SYNTAX_ERROR = 1064;
 
     public MariaDbDialect() {
@@ -75,27 +88,51 @@ public final class MariaDbDialect extends InnoDbDialect {
     @Override
     public Optional<String> withTimeouts(Sql statement, String template) {
         String seconds = statement.equals(RESERVE_GROUP) ? "0" : "{lock_seconds}";
-        return statement.locks() == Locks.SEVERAL ? Optional.empty() : Optional.of(withLockWait(seconds, template));
+        return statement.locks() == Locks.SEVERAL
+                ? Optional.empty()
+                : Optional.of(withSettings(lockWait(seconds), template));
     }
 
     @Override
     public String templateInCallers(Sql statement) {
         if (CLAIMS.contains(statement)) {
-            return withLockWait("0", statement.template());
+            return withSettings("<<INSERTS_KEEP_ID:" + KEEP_ID + ">>" + lockWait("0"), statement.template());
         }
         return statement.equals(ADD_EXPIRED_LEASE) || statement.equals(SqlStatement.DISCARD)
-                ? withLockWait("1", statement.template())
+                ? withSettings(lockWait("1"), statement.template())
                 : statement.template();
     }
 
+    private static String lockWait(String seconds) {
+        return SessionChange.LOCK_TIMEOUT + " = " + seconds + ", ";
+    }
+
     /**
-     * Prefixes a statement with a SET STATEMENT clause that sets a lock timeout and a statement timeout. The JDBC query
-     * timeout has no effect on such a statement: the driver implements it with its own SET STATEMENT clause, which this
-     * one overrides. Without max_statement_time here, the statement would therefore wait a day for a locked table.
+     * Prefixes a statement with a clause that has these settings and a statement timeout. Without the timeout, the
+     * statement would wait a day for a locked table.
      */
-    private static String withLockWait(String seconds, String template) {
-        return "SET STATEMENT innodb_lock_wait_timeout = " + seconds + ", max_statement_time = {statement_seconds} FOR "
-                + template;
+    private static String withSettings(String settings, String template) {
+        return SET_STATEMENT + settings + "max_statement_time = {statement_seconds} FOR " + template;
+    }
+
+    /** The driver turns a timeout into a second SET STATEMENT clause, which the server would parse and ignore. */
+    @Override
+    public Undo setQueryTimeout(Session session, Statement statement, NamedSql sql) throws SQLException {
+        return sql.text().startsWith(SET_STATEMENT) ? Undo.NOTHING : super.setQueryTimeout(session, statement, sql);
+    }
+
+    @Override
+    public boolean insertsKeepId(Session session, Parameters reservation) throws SQLException {
+        String before = query(session.connection(), "SELECT LAST_INSERT_ID(" + Long.MAX_VALUE + ")");
+        long ofRow = session.insert(INSERT_KEEPING_ID, reservation).orElse(0);
+        String after = query(session.connection(), "SELECT LAST_INSERT_ID()");
+        execute(session.connection(), "DO LAST_INSERT_ID(0)");
+        return ofRow > 0 && after.equals(before);
+    }
+
+    @Override
+    public Undo preserveGeneratedId(Connection connection) throws SQLException {
+        return new SessionChange().keepGeneratedId().applyTo(connection);
     }
 
     /** Asks the server, because MariaDB's driver does not track XA branches. The statement touches no table. */

@@ -54,11 +54,14 @@ public final class MySqlDialect extends InnoDbDialect {
 
     /**
      * Sets the session's lock timeout to one second. MySQL has no shorter lock timeout, and none for a single
-     * statement.
+     * statement. Every claim runs between this change and its end, so the same statements keep the caller's generated id.
      */
     @Override
     public Undo disableLockWaits(Connection connection) throws SQLException {
-        return set(connection, Map.of("innodb_lock_wait_timeout", 1L));
+        return new SessionChange()
+                .set(SessionChange.LOCK_TIMEOUT, 1)
+                .keepGeneratedId()
+                .applyTo(connection);
     }
 
     /**

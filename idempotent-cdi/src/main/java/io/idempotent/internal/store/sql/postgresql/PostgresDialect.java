@@ -138,6 +138,7 @@ public final class PostgresDialect extends StandardDialect {
     protected List<Sql> ownStatements() {
         return List.of(
                 PostgresStatements.RESERVE_ASYNC,
+                PostgresStatements.TAKE_OVER_RELEASED,
                 PostgresStatements.RENEW,
                 PostgresClaim.INSERT,
                 PostgresClaim.LOCK,
@@ -289,6 +290,11 @@ public final class PostgresDialect extends StandardDialect {
     public Optional<GroupInsert> groupInsert() {
         return Optional.of((session, rows) ->
                 session.find(PostgresStatements.RESERVE_GROUP, StandardDialect::inserted, Parameters.arrays(rows)));
+    }
+
+    @Override
+    public Optional<Sql> takeOverReleased() {
+        return Optional.of(PostgresStatements.TAKE_OVER_RELEASED);
     }
 
     @Override

@@ -4,6 +4,7 @@ package io.idempotent.internal.store.sql.postgresql;
 
 import java.util.Map;
 
+import io.idempotent.internal.store.sql.Row;
 import io.idempotent.internal.store.sql.admin.AdminStatement;
 import io.idempotent.internal.store.sql.statement.Sql;
 import io.idempotent.internal.store.sql.statement.Sql.Locks;
@@ -80,6 +81,13 @@ final class PostgresStatements {
             WHERE t <= usable_until
             ON CONFLICT (digest) DO NOTHING RETURNING owner, id""");
 
+    /** It leaves a row with a result alone. That result is a note of child keys, which the next attempt must read. */
+    static final Sql TAKE_OVER_RELEASED = Sql.of(
+            Locks.ONE,
+            "UPDATE {reservation} SET {taken_over} WHERE digest = :digest AND state = 'C' AND result IS NULL"
+                    + " AND attempt < "
+                    + Row.FencingToken.MAX_ATTEMPT + " AND {timeouts} RETURNING id, attempt");
+
     /**
      * Renews many leases with one statement, whose parameters are arrays. It returns each reservation that is still in
      * progress under the same owner, and whether its lease was renewed.
@@ -133,7 +141,7 @@ final class PostgresStatements {
      * other calls keep their value, so that their update writes no index (a heap-only update).
      */
     private static final String EXCLUDE_FROM_LEASE_SCAN =
-            "lease_until = CASE WHEN r.recovery IN ('A'<<7:, 'K'>>) THEN r.lease_until ELSE r.expires_at END";
+            "lease_until = CASE WHEN r.recovery IN ('A'<<NARROW_LEASE_INDEX:, 'K'>>) THEN r.lease_until ELSE r.expires_at END";
 
     static final String COMPLETE_APART = "UPDATE {reservation} r SET {completed}, " + EXCLUDE_FROM_LEASE_SCAN
             + " WHERE {this_row} AND owner = :owner AND {unfinished}";

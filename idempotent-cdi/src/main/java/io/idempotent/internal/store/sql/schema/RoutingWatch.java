@@ -5,8 +5,10 @@ package io.idempotent.internal.store.sql.schema;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -47,6 +49,9 @@ final class RoutingWatch implements Route {
 
     /** Holds the servers' names by the URL that the driver has made up for a connection, so that each is asked once. */
     private final Map<String, String> servers = new ConcurrentHashMap<>();
+
+    /** A driver may build its URL anew for each question, which can take a quarter of a call's time in Java. */
+    private final Map<Connection, String> urls = Collections.synchronizedMap(new WeakHashMap<>());
 
     /** Identifies the database of a connection, by its {@link ReportedUrl} or its server's name, and by its catalog. */
     private record Address(String server, String catalog) {}
@@ -115,7 +120,7 @@ final class RoutingWatch implements Route {
 
     private String identifyServer(Connection connection) throws SQLException {
         DatabaseMetaData about = connection.getMetaData();
-        String url = ReportedUrl.read(about);
+        String url = readUrl(about);
         if (!url.isEmpty()) {
             return url;
         }
@@ -130,5 +135,16 @@ final class RoutingWatch implements Route {
             servers.put(generated, server);
         }
         return server;
+    }
+
+    /** The metadata leads past the handle of most pools, to the connection that the pool reuses. */
+    private String readUrl(DatabaseMetaData about) throws SQLException {
+        Connection pooled = about.getConnection();
+        String url = urls.get(pooled);
+        if (url == null) {
+            url = ReportedUrl.read(about);
+            urls.put(pooled, url);
+        }
+        return url;
     }
 }

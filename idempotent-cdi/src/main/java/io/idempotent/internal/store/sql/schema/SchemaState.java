@@ -107,7 +107,7 @@ public enum SchemaState {
                 return MISSING;
             }
         }
-        for (Migration migration : Migration.addingColumns()) {
+        for (Migration migration : Migration.values()) {
             if (!tables.differences(migration).isEmpty()) {
                 return OUTDATED;
             }

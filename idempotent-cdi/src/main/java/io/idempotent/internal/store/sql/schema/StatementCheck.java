@@ -11,6 +11,7 @@ import io.idempotent.internal.store.sql.Claim;
 import io.idempotent.internal.store.sql.Dialect;
 import io.idempotent.internal.store.sql.DryRun;
 import io.idempotent.internal.store.sql.Insertion;
+import io.idempotent.internal.store.sql.MarkerRow;
 import io.idempotent.internal.store.sql.Row;
 import io.idempotent.internal.store.sql.Row.FencingToken;
 import io.idempotent.internal.store.sql.Row.State;
@@ -173,9 +174,9 @@ public final class StatementCheck {
      * given test reservation.
      */
     private static Parameters samples(Reservation call) {
-        return Probe.values(call)
+        return MarkerRow.of(call.owner())
+                .and(Probe.values(call))
                 .and("id", NO_ROW)
-                .and("witness", call.owner().id().getLeastSignificantBits() | Long.MIN_VALUE)
                 .and("ids", List.of(NO_ROW, NO_ROW))
                 .and("owner", call.owner())
                 .and("attempt", 1)

@@ -41,28 +41,15 @@ public enum SqlStatement implements Sql {
             VALUES ({call_values} :state, :result, 1, {claim_times})"""),
 
     /**
-     * Inserts a dummy row, with which a transaction can detect that the database has rolled it back: the row is then
-     * gone. The transaction deletes the row again before it commits. A DDL statement may commit the row by accident.
-     * That is harmless, because the row has the state "released" and an expiry.
+     * Inserts a temporary row, whose loss shows that the database has rolled a transaction back. It is in the lease
+     * table, because an insert among the records can wait for the gap locks of other transactions, and draws a generated
+     * id. If the row commits and the node then dies, the purge removes it as an orphan.
      */
     INSERT_MARKER(Locks.SEVERAL, """
-            INSERT INTO {reservation}
-              (digest, owner, fingerprint, tenant_id, operation, key_text, recovery, state, attempt, reserved_at, lease_until, expires_at)
-            VALUES (:digest, :owner, :fingerprint, '-', 'batch marker', 'marker', 'A', 'R', 1, 0, 0, {now} + :retention)"""),
+            INSERT INTO {lease} (reservation_id, owner, lease_until) VALUES (:marker, :owner, {now} + :retention)"""),
 
     DELETE_MARKER(Locks.SEVERAL, """
-            DELETE FROM {reservation} WHERE digest = :digest AND owner = :owner"""),
-
-    /**
-     * Inserts a row that serves the same purpose while a method runs. It is in the lease table, with a negative id, because
-     * an insert among the records can wait for the gap locks of other transactions, and draws a generated id. If DDL
-     * commits the row and the node then dies, the purge removes it as an orphan.
-     */
-    INSERT_WITNESS(Locks.SEVERAL, """
-            INSERT INTO {lease} (reservation_id, owner, lease_until) VALUES (:witness, :owner, {now} + :retention)"""),
-
-    DELETE_WITNESS(Locks.SEVERAL, """
-            DELETE FROM {lease} WHERE reservation_id = :witness AND owner = :owner"""),
+            DELETE FROM {lease} WHERE reservation_id = :marker AND owner = :owner"""),
 
     /** Reads what {@code Row.readWithoutLease} needs. */
     READ_WITHOUT_LEASE(Locks.NONE, """
@@ -92,13 +79,7 @@ public enum SqlStatement implements Sql {
             DELETE FROM {lease} WHERE reservation_id = :id AND (owner <> :owner OR lease_until < {now})"""),
 
     TAKE_OVER(Locks.ONE, """
-            UPDATE {reservation}
-            SET owner = :new_owner, fingerprint = :fingerprint, operation = :operation, key_text = :key, recovery = :recovery,
-                <<2:fingerprint_by_name = :second_fingerprint, of_method = :of_method,>>
-                lease_until = {present} + :lease, expires_at = {reserved_expiry},
-                state = 'P', attempt = attempt + 1, reserved_at = {now},
-                handled_at = NULL, result = NULL, failure_note = NULL,
-                doubt_at = NULL, doubt_reason = NULL, asked = 0, ask_at = NULL, verdict_note = NULL
+            UPDATE {reservation} SET {taken_over}
             WHERE {this_row} AND owner = :owner AND attempt = :attempt AND {absent}"""),
 
     DISCARD(Locks.ONE, """
@@ -247,6 +228,15 @@ public enum SqlStatement implements Sql {
              OR (state = 'S' AND expires_at <= {now})
              OR (recovery IN ('A', 'K') AND {lease_expired}))""";
 
+    /** The SET clause that gives a free row to a new attempt. */
+    private static final String TAKEN_OVER = """
+            owner = :new_owner, fingerprint = :fingerprint, operation = :operation, key_text = :key, recovery = :recovery,
+                <<2:fingerprint_by_name = :second_fingerprint, of_method = :of_method,>>
+                lease_until = {present} + :lease, expires_at = {reserved_expiry},
+                state = 'P', attempt = attempt + 1, reserved_at = {now},
+                handled_at = NULL, result = NULL, failure_note = NULL,
+                doubt_at = NULL, doubt_reason = NULL, asked = 0, ask_at = NULL, verdict_note = NULL""";
+
     /** The columns that {@code Row.read} needs, except for the renewed lease. */
     private static final String ROW_COLUMNS = """
             r.id, r.attempt, r.state, r.owner, r.fingerprint, r.recovery, r.result,
@@ -277,6 +267,7 @@ public enum SqlStatement implements Sql {
             Map.entry(
                     "completed_expiry",
                     "LEAST(GREATEST(expires_at, {present} + :retention), {present} + :max_retention)"),
+            Map.entry("taken_over", TAKEN_OVER),
             Map.entry("absent", ABSENT),
             Map.entry("released", RELEASED),
             Map.entry("lease_expired", LEASE_EXPIRED),

@@ -3,6 +3,7 @@
 package io.idempotent.internal.store.sql.dialect;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -45,6 +46,8 @@ class OwnerConditionsTest {
         Dialect dialect = Dialects.of(product);
         Stream<String> statements = dialect.statements().stream()
                 .filter(statement -> !WITHOUT_OWNER.contains(statement))
+                // A released row has no holder, and ReleasedKeyTest shows that this statement takes no other.
+                .filter(statement -> !dialect.takeOverReleased().equals(Optional.of(statement)))
                 .flatMap(statement -> Stream.of(dialect.template(statement), dialect.templateInCallers(statement)));
         return Stream.concat(statements, dialect.placeholders(SqlFixture.LONG_TIMEOUTS).values().stream())
                 .filter(Pattern.compile(regex).asPredicate());
