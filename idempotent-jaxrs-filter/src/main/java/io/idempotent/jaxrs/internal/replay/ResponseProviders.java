@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.idempotent.jaxrs.internal.provider.Declarations;
+import io.idempotent.jaxrs.internal.provider.HeaderFilter;
 
 /**
  * The application's code between the commit of one resource method and its client. Only its registration and its
@@ -14,8 +15,10 @@ import io.idempotent.jaxrs.internal.provider.Declarations;
  * @param filters the response filters and writer interceptors
  * @param interceptors the CDI interceptors that get the result after it is stored
  * @param areDeclared whether all of these are declared to do the same in a replay
+ * @param hasOnlyHeaderFilters whether each filter is a {@link HeaderFilter}
  */
-record ResponseProviders(List<Class<?>> filters, List<Class<?>> interceptors, boolean areDeclared) {
+record ResponseProviders(
+        List<Class<?>> filters, List<Class<?>> interceptors, boolean areDeclared, boolean hasOnlyHeaderFilters) {
     /** Leaves out the platform's classes, and names each undeclared provider in the log. */
     static ResponseProviders of(List<Class<?>> allFilters, List<Class<?>> allInterceptors, Declarations declarations) {
         List<Class<?>> filters = findOwn(allFilters, declarations);
@@ -23,7 +26,8 @@ record ResponseProviders(List<Class<?>> filters, List<Class<?>> interceptors, bo
         List<Class<?>> undeclared = Stream.concat(filters.stream(), interceptors.stream())
                 .filter(provider -> !declarations.checkRepeatable(provider))
                 .toList();
-        return new ResponseProviders(filters, interceptors, undeclared.isEmpty());
+        return new ResponseProviders(
+                filters, interceptors, undeclared.isEmpty(), filters.stream().allMatch(HeaderFilter::isProved));
     }
 
     private static List<Class<?>> findOwn(List<Class<?>> providers, Declarations declarations) {
@@ -35,6 +39,11 @@ record ResponseProviders(List<Class<?>> filters, List<Class<?>> interceptors, bo
 
     boolean isEmpty() {
         return filters.isEmpty() && interceptors.isEmpty();
+    }
+
+    /** Returns whether no provider can read or change the entity. */
+    boolean leaveEntity() {
+        return hasOnlyHeaderFilters && interceptors.isEmpty();
     }
 
     boolean hasFilters() {

@@ -73,11 +73,13 @@ final class SentResponse {
         boolean isUnchanged = hasStoredEntity(context.getEntity());
         isEntityFiltered = isEntityAsStored && !isUnchanged;
         JacksonViews views = facts.pipeline().views();
-        if (isUnchanged
-                && ending.orElseThrow().storage() instanceof Storage.Written written
-                && written.response().isBodyFor(context.getMediaType())
-                && ending.orElseThrow().views().equals(views.current())) {
-            Quarkus.replaceEntity(context, written.response().body().toArray());
+        Optional<StoredResponse> stored = ending.filter(known -> isUnchanged
+                        && facts.providers().leaveEntity()
+                        && known.views().equals(views.current()))
+                .flatMap(known -> known.storage().stored())
+                .filter(response -> response.isBodyFor(context.getMediaType()));
+        if (stored.isPresent()) {
+            Quarkus.replaceEntity(context, stored.get().body().toArray());
             // No serializer will run and clear the view, so it would affect the thread's next request.
             views.restore(Map.of());
         }

@@ -69,6 +69,10 @@ record StorageRule(RequestFacts facts, boolean expectsOthers) {
     }
 
     private Storage chooseForDeclared(StoredResponse draft, Object result) {
+        if (facts.providers().leaveEntity() && !expectsOthers) {
+            // The replay needs no copy of the entity, so its class need not be deserializable.
+            return new Storage.Draft(Optional.of(draft));
+        }
         Optional<StoredResponse> replayable =
                 draft.entity() == StoredResponse.Entity.OBJECT ? findRestorable(draft, result) : Optional.of(draft);
         if (replayable.isEmpty()) {
