@@ -73,6 +73,7 @@ public class Discovery implements Extension {
                 Producers.OfMonitoring.class,
                 Producers.OfIdempotency.class,
                 Producers.OfRunningRequests.class,
+                Producers.OfRequestNotes.class,
                 HttpBridge.class,
                 RequestState.class,
                 IdempotentForm.class,

@@ -5,8 +5,10 @@ package io.idempotent.internal.declaration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.naming.InitialContext;
@@ -41,6 +43,7 @@ public final class CdiLookup implements ServerLookup {
 
     private final Instance<Object> beans;
     private final BeanContainer container;
+    private final Map<Class<?>, Instance<?>> selections = new ConcurrentHashMap<>();
 
     public CdiLookup(Instance<Object> beans, BeanContainer container) {
         this.beans = beans;
@@ -177,7 +180,8 @@ public final class CdiLookup implements ServerLookup {
 
     /** Reads a value from that bean, for a lookup that is repeated. A dependent bean is destroyed afterwards. */
     public <T, R> Optional<R> read(Class<T> type, Function<T, Optional<R>> reader) {
-        Instance<T> found = selectCandidates(type);
+        @SuppressWarnings("unchecked") // Each selection is stored under its own type.
+        Instance<T> found = (Instance<T>) selections.computeIfAbsent(type, this::selectCandidates);
         if (found.isUnsatisfied()) {
             return Optional.empty();
         }

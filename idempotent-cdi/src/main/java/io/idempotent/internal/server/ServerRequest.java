@@ -5,6 +5,7 @@ package io.idempotent.internal.server;
 import java.lang.reflect.Method;
 import java.security.Principal;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import jakarta.enterprise.inject.Instance;
@@ -44,12 +45,16 @@ public final class ServerRequest {
         }
     }
 
-    /** Returns the calling thread's request, which only that thread may read. */
-    public static Optional<ServerRequest> find(BeanContainer container) {
-        return findBean(container, SERVLET)
+    /** Returns a search for the calling thread's request, which only that thread may read. */
+    public static Supplier<Optional<ServerRequest>> finder(BeanContainer container) {
+        Supplier<Optional<Value>> ofServlet = selectBean(container, SERVLET);
+        Supplier<Optional<Value>> ofQuarkus = selectBean(container, QUARKUS);
+        return () -> ofServlet
+                .get()
                 .filter(servlet -> servlet.call("getMethod").isPresent())
                 .map(servlet -> new ServerRequest(Optional.of(servlet)))
-                .or(() -> findBean(container, QUARKUS)
+                .or(() -> ofQuarkus
+                        .get()
                         .flatMap(holder -> holder.call("getCurrent"))
                         .map(route -> new ServerRequest(route.call("request"))));
     }
@@ -65,14 +70,16 @@ public final class ServerRequest {
         return request.flatMap(known -> known.call("getHeader", name)).map(header -> (String) header.target());
     }
 
-    private static Optional<Value> findBean(BeanContainer container, Optional<Class<?>> type) {
-        try {
-            return type.flatMap(known -> {
-                Instance<?> bean = container.createInstance().select(known);
-                return bean.isResolvable() ? Optional.of(new Value(bean.get(), known)) : Optional.empty();
-            });
-        } catch (RuntimeException noRequest) {
-            return Optional.empty();
-        }
+    private static Supplier<Optional<Value>> selectBean(BeanContainer container, Optional<Class<?>> type) {
+        Optional<Instance<?>> bean = type.<Instance<?>>map(
+                        known -> container.createInstance().select(known))
+                .filter(Instance::isResolvable);
+        return () -> {
+            try {
+                return bean.map(found -> new Value(found.get(), type.orElseThrow()));
+            } catch (RuntimeException noRequest) {
+                return Optional.empty();
+            }
+        };
     }
 }

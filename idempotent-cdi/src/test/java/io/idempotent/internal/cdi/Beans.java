@@ -17,6 +17,7 @@ public final class Beans {
             Producers.OfMonitoring.class,
             Producers.OfIdempotency.class,
             Producers.OfRunningRequests.class,
+            Producers.OfRequestNotes.class,
             HttpBridge.class,
             RequestState.class,
             ContainerTransactions.class,

@@ -26,6 +26,7 @@ final class CallOrigins {
     private final CallerNames names;
     private final CdiLookup server;
     private final boolean hasPrincipalBean;
+    private final Supplier<Optional<ServerRequest>> serverRequest;
     private final Supplier<Optional<Transaction>> transactions;
 
     /** The reply of the application's resolver. */
@@ -34,6 +35,7 @@ final class CallOrigins {
     CallOrigins(CallerNames names, CdiLookup server) {
         this.names = names;
         this.server = server;
+        this.serverRequest = ServerRequest.finder(server.container());
         this.hasPrincipalBean = server.has(Principal.class);
         this.transactions = names.hasResolver() ? ServerTransactions.of(server) : Optional::empty;
     }
@@ -52,9 +54,14 @@ final class CallOrigins {
         if (sender.isPresent()) {
             return findInJaxRs(sender.get(), resolution, warnings);
         }
-        return ServerRequest.find(server.container())
+        return serverRequest
+                .get()
                 .map(request -> findInServer(request, resolution))
                 .orElseGet(this::findOutsideRequest);
+    }
+
+    boolean isInServerRequest() {
+        return serverRequest.get().isPresent();
     }
 
     private CallOrigin findInJaxRs(RequestSender sender, Resolution resolution, Warnings warnings) {

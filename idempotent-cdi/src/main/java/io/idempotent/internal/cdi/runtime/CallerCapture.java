@@ -10,7 +10,6 @@ import io.idempotent.internal.bridge.RequestSender;
 import io.idempotent.internal.cdi.runtime.CallOrigin.Job;
 import io.idempotent.internal.cdi.runtime.CallOrigin.User;
 import io.idempotent.internal.declaration.CdiLookup;
-import io.idempotent.internal.server.ServerRequest;
 import io.idempotent.internal.support.settings.Warnings;
 
 /**
@@ -23,12 +22,12 @@ public final class CallerCapture {
 
     private final Warnings warnings = new Warnings("managed executor", List.of());
     private final CallerNames names;
-    private final CdiLookup server;
+
     private final CallOrigins origins;
 
     public CallerCapture(CallerNames names, CdiLookup server) {
         this.names = names;
-        this.server = server;
+
         this.origins = new CallOrigins(names, server);
     }
 
@@ -39,8 +38,7 @@ public final class CallerCapture {
      */
     public CarriedCaller forTask(Optional<RequestSender> sender) {
         CarriedCaller carried = CarriedCaller.current();
-        boolean isInRequest =
-                sender.isPresent() || ServerRequest.find(server.container()).isPresent();
+        boolean isInRequest = sender.isPresent() || origins.isInServerRequest();
         if (!isInRequest && carried.origin().isEmpty()) {
             return carried;
         }

@@ -269,7 +269,7 @@ final class CanonicalForms {
             throw new UnusableValueException("is not a finite number");
         }
         if (number instanceof Double value) {
-            return Optional.of(text(FewestDigits.of(value)));
+            return Optional.of(FewestDigits.text(value));
         }
         return number instanceof Float value ? Optional.of(text(FewestDigits.of(value))) : Optional.empty();
     }

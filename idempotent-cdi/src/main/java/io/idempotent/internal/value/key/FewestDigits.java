@@ -14,6 +14,14 @@ final class FewestDigits {
 
     private FewestDigits() {}
 
+    /** Returns the plain text of that decimal. For most numbers it is the JDK's string, so no decimal is built. */
+    static String text(double value) {
+        String printed = Double.toString(value);
+        int scale = printed.length() - printed.indexOf('.') - 1;
+        boolean isPlainFraction = printed.indexOf('E') < 0 && !printed.endsWith(".0");
+        return isPlainFraction && !mayDiffer(value, scale) ? printed : CanonicalForms.text(of(value));
+    }
+
     static BigDecimal of(double value) {
         BigDecimal printed = BigDecimal.valueOf(value);
         return Math.abs(value) >= Double.MIN_NORMAL && isStoredForm(printed, value, EXACT_DOUBLE_DIGITS)
@@ -35,10 +43,15 @@ final class FewestDigits {
      * @param exactDigits how many digits always come back unchanged from the number's type (IEEE 754)
      */
     private static boolean isStoredForm(BigDecimal printed, double value, int exactDigits) {
+        return printed.precision() <= exactDigits || !mayDiffer(value, printed.scale());
+    }
+
+    private static boolean mayDiffer(double value, int scale) {
         double size = Math.abs(value);
-        boolean isTie = Math.scalb(size, printed.scale() + 1) % 2 == 1;
+        double doubled = Math.scalb(size, scale + 1);
+        boolean isTie = doubled == Math.rint(doubled) && doubled % 2 == 1;
         boolean isPowerOfTwo = size == Math.scalb(1.0, Math.getExponent(size));
-        return printed.precision() <= exactDigits || !(isTie || isPowerOfTwo);
+        return isTie || isPowerOfTwo;
     }
 
     /** Rounds the exact value to more and more digits, until the decimal parses back. This defines the stored form. */

@@ -19,9 +19,13 @@ final class SharedForms {
 
     private static final int MAX_REMEMBERED_VALUES = 100_000;
 
+    /** Repeated objects retain their encodings up to this total size, so that a repetition only costs its hashing. */
+    private static final int MAX_RETAINED_BYTES = 1 << 20;
+
     private record Known(Form form, PayloadPosition position) {}
 
     private final IdentityHashMap<Object, Known> known = new IdentityHashMap<>(2);
+    private int bytesLeft = MAX_RETAINED_BYTES;
     private long valuesRead;
     private long forgottenAt;
 
@@ -37,7 +41,13 @@ final class SharedForms {
     @Nullable
     Form find(Object value, PayloadPosition position) {
         Known earlier = known.isEmpty() ? null : known.get(value);
-        return earlier != null && earlier.position().covers(position) ? earlier.form() : null;
+        if (earlier == null || !earlier.position().covers(position)) {
+            return null;
+        }
+        if (earlier.form() instanceof Structure repeated && repeated.length(Layout.POSITIONAL) <= bytesLeft) {
+            bytesLeft -= repeated.retainEncoding() ? repeated.length(Layout.POSITIONAL) : 0;
+        }
+        return earlier.form();
     }
 
     /** Remembers a form, which must not refer to an object outside of itself. */

@@ -5,7 +5,9 @@ package io.idempotent.internal.value.key;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 
 import io.idempotent.internal.support.types.NotThreadSafe;
@@ -39,6 +41,8 @@ final class Structure implements Form {
     // The indexes of the members in the order of writing, for the layouts in which they have to be sorted.
     private int @Nullable [] positionalOrder;
     private int @Nullable [] byNameOrder;
+
+    private @Nullable Map<Layout, byte[]> encodings;
 
     /**
      * Begins a structure, to which the given number of members must be added.
@@ -109,8 +113,27 @@ final class Structure implements Form {
         return layout == Layout.BY_NAME ? countByName : count;
     }
 
+    /** Makes this structure keep its bytes when it is first written. Returns false if it does that already. */
+    boolean retainEncoding() {
+        if (encodings != null) {
+            return false;
+        }
+        encodings = new EnumMap<>(Layout.class);
+        return true;
+    }
+
     @Override
     public void writeContent(Layout layout, DigestEncoder out) {
+        if (encodings == null) {
+            writeMembers(layout, out);
+        } else {
+            out.raw(encodings.computeIfAbsent(
+                    layout,
+                    _ -> writeMembers(layout, DigestEncoder.collecting()).toArray()));
+        }
+    }
+
+    private DigestEncoder writeMembers(Layout layout, DigestEncoder out) {
         out.number(count(layout));
         for (int place = 0; place < count(layout); place++) {
             int index = indexAt(place, layout);
@@ -119,6 +142,7 @@ final class Structure implements Form {
             }
             member(index).writeTo(layout, out);
         }
+        return out;
     }
 
     @Override

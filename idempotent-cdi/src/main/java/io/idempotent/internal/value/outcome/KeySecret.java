@@ -4,8 +4,6 @@ package io.idempotent.internal.value.outcome;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 
@@ -54,13 +52,6 @@ public final class KeySecret {
     }
 
     private static byte[] hash(String purpose, byte[] prefix, byte[] content) {
-        try {
-            MessageDigest sha = MessageDigest.getInstance("SHA-256");
-            sha.update(purpose.getBytes(StandardCharsets.US_ASCII));
-            sha.update(prefix);
-            return sha.digest(content);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return Sha256.of(purpose.getBytes(StandardCharsets.US_ASCII), prefix, content);
     }
 }

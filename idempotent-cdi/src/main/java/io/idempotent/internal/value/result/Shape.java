@@ -39,10 +39,12 @@ sealed interface Shape {
          * subclass of that type, {@link RoundTripCheck} rejects the value later.
          */
         Optional<String> nameOf(Object value) {
-            return types.entrySet().stream()
-                    .filter(each -> raw(each.getValue()).isInstance(value))
-                    .map(Map.Entry::getKey)
-                    .findFirst();
+            for (Map.Entry<String, Type> each : types.entrySet()) {
+                if (raw(each.getValue()).isInstance(value)) {
+                    return Optional.of(each.getKey());
+                }
+            }
+            return Optional.empty();
         }
     }
 

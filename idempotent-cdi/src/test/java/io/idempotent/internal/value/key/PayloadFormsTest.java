@@ -6,11 +6,14 @@ import java.io.File;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.google.protobuf.Int32Value;
@@ -143,6 +146,21 @@ class PayloadFormsTest {
                 .formatHex(Keys.payload(value)
                         .writeTo(Form.Layout.POSITIONAL, DigestEncoder.collecting())
                         .toArray());
+    }
+
+    @Test
+    void linesThatShareAnObject_equalLinesWithCopiesOfIt() {
+        Map<String, LaterLine> shared = new HashMap<>();
+        IntStream.range(0, 100).forEach(number -> shared.put("A-" + number, new LaterLine(number, null, "sku")));
+        Form sharing = Keys.payload(Collections.nCopies(5, shared));
+        Form copying = Keys.payload(
+                Stream.generate(() -> new HashMap<>(shared)).limit(5).toList());
+
+        for (Form.Layout layout : Form.Layout.values()) {
+            assertThat(sharing.writeTo(layout, DigestEncoder.collecting()).toArray())
+                    .isEqualTo(
+                            copying.writeTo(layout, DigestEncoder.collecting()).toArray());
+        }
     }
 
     record Reading(double value) {}

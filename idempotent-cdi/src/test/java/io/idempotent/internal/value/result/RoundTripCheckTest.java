@@ -8,6 +8,7 @@ import java.math.BigInteger;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.Year;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayDeque;
@@ -251,6 +252,29 @@ class RoundTripCheckTest {
                 .isInstanceOf(RuntimeException.class)
                 .satisfies(refusal ->
                         assertThat(String.valueOf(refusal.getMessage())).doesNotContain("TOPSECRET"));
+    }
+
+    @Test
+    void mapsOfObject_areStoredAlike_whateverTheOperationHasReturnedBefore() {
+        Type type = declared("objects");
+        RoundTripCheck check = new RoundTripCheck(JSON, type, 200);
+        List<Map<String, Object>> results = List.of(
+                Map.of("amount", 1),
+                Map.of("amount", 2L, "price", new BigDecimal("1.10")),
+                Map.of("tiny", 3, "price", new BigDecimal("1E-10"), "large", new BigDecimal("1234567890123456789.50")),
+                Map.of("day", Year.of(2027)),
+                Map.of("amount", 4));
+
+        for (Map<String, Object> result : results) {
+            byte[] stored = check.write(result);
+            assertThat(stored).isEqualTo(new RoundTripCheck(JSON, type).write(result));
+            assertThat(JSON.read(stored, type)).isEqualTo(result);
+        }
+        Map<String, Object> fitsOnlyAsPlainJson = Map.of("text", "x".repeat(185));
+        assertThat(JSON.read(check.write(fitsOnlyAsPlainJson), type)).isEqualTo(fitsOnlyAsPlainJson);
+        check.write(results.getFirst());
+        assertThatThrownBy(() -> check.write(Map.of("pin", new Account().pin("1234"))))
+                .isInstanceOf(RuntimeException.class);
     }
 
     @Test
