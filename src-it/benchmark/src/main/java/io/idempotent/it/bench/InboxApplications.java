@@ -67,9 +67,10 @@ final class InboxApplications implements AutoCloseable {
                 : rows(kind).pairs(row);
         List<Row> rows = new ArrayList<>();
         for (InboxRows.Pair pair : pairs) {
-            // The first pair of a row has the library beside the complete inbox.
-            boolean isCompared = rows.isEmpty() && kind != Kind.GROUPED && InboxRows.isWithCompleteInbox(pair);
-            rows.add(new Row(pair, isCompared ? Optional.of(findPrevious(kind, row, pair)) : Optional.empty()));
+            // Both releases make the same calls, so that their tables grow alike.
+            boolean isInBoth = kind != Kind.GROUPED && !row.equals("dbos") && pair.isOfLibrary();
+            rows.add(new Row(
+                    pair, isInBoth ? Optional.of(findPrevious(kind, row, rows.size(), pair)) : Optional.empty()));
         }
         return rows;
     }
@@ -91,14 +92,14 @@ final class InboxApplications implements AutoCloseable {
         return rows;
     }
 
-    private Previous findPrevious(Kind kind, String row, InboxRows.Pair pair) throws Exception {
+    private Previous findPrevious(Kind kind, String row, int index, InboxRows.Pair pair) throws Exception {
         Calls calls = startedInPrevious.get(kind);
         if (calls == null) {
             calls = PreviousRelease.start(
                     server.inboxSql(), pool(kind, databaseOfPrevious), options(kind), workload(kind));
             startedInPrevious.put(kind, calls);
         }
-        return new Previous(pair.library().inPreviousRelease(calls.ofInbox(row).getFirst()), calls::executions);
+        return new Previous(pair.library().inPreviousRelease(calls.ofInbox(row).get(index)), calls::executions);
     }
 
     private AgroalDataSource pool(Kind kind, String name) throws SQLException {

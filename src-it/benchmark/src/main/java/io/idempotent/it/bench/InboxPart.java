@@ -87,7 +87,7 @@ final class InboxPart implements Part {
         ratiosByRival
                 .computeIfAbsent(row.pair().rival().name(), any -> new Grid())
                 .add(name, server.name(), rates.getFirst().over(rates.getLast()));
-        if (row.previous().isPresent()) {
+        if (row.previous().isPresent() && row.pair().isWithCompleteInbox()) {
             ofPrevious.add(name, server.name(), rates.get(1).over(rates.getLast()));
             toPrevious.add(name, server.name(), rates.getFirst().over(rates.get(1)));
         }

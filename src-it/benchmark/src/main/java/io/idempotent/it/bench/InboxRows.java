@@ -49,7 +49,16 @@ final class InboxRows implements AutoCloseable {
     private final List<DbosLedger> started = new ArrayList<>();
 
     /** The library's name is that of a row in the report, and the rival's that of its table. */
-    record Pair(Way library, Way rival, LongSupplier executions) {}
+    record Pair(Way library, Way rival, LongSupplier executions) {
+        /** In the row {@code order}, the complete inbox also takes the library's place. */
+        boolean isOfLibrary() {
+            return !library.name().startsWith(COMPLETE);
+        }
+
+        boolean isWithCompleteInbox() {
+            return rival.name().equals(COMPLETE);
+        }
+    }
 
     private interface Kind {
         Way of(String name, Way.Call call) throws Exception;
@@ -88,10 +97,6 @@ final class InboxRows implements AutoCloseable {
             case "dbos" -> reservedBeside("DBOS Transact", dbos()::book);
             default -> throw new IllegalArgumentException(row);
         };
-    }
-
-    static boolean isWithCompleteInbox(Pair pair) {
-        return pair.rival().name().equals(COMPLETE);
     }
 
     /** Compares both the library and the complete inbox with the transaction alone. */
