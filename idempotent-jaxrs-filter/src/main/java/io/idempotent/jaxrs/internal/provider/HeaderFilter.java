@@ -2,10 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.provider;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.lang.annotation.Annotation;
-import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.MethodModel;
@@ -32,6 +29,8 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
+
+import io.idempotent.jaxrs.internal.platform.ClassFiles;
 
 /**
  * Proves that a response filter only sets headers, as for CORS, and so is repeatable without a declaration. Each of its
@@ -72,11 +71,12 @@ public final class HeaderFilter {
         if (!ContainerResponseFilter.class.isAssignableFrom(type)) {
             return false;
         }
-        try (InputStream bytes = type.getResourceAsStream('/' + type.getName().replace('.', '/') + ".class")) {
-            return bytes != null
-                    && runsOnlyOwnCode(type)
-                    && new HeaderFilter(type, ClassFile.of().parse(bytes.readAllBytes())).isListed("filter", FILTER);
-        } catch (IOException | RuntimeException | LinkageError _) {
+        try {
+            return runsOnlyOwnCode(type)
+                    && ClassFiles.parse(type)
+                            .filter(file -> new HeaderFilter(type, file).isListed("filter", FILTER))
+                            .isPresent();
+        } catch (RuntimeException | LinkageError _) {
             return false;
         }
     }

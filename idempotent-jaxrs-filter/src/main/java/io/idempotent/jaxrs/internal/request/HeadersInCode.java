@@ -2,9 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.jaxrs.internal.request;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
@@ -21,6 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
+import io.idempotent.jaxrs.internal.platform.ClassFiles;
 
 /**
  * Finds the headers and cookies that a method reads by a constant name from {@code HttpHeaders} or the servlet request.
@@ -50,20 +49,11 @@ final class HeadersInCode {
     static Stream<HeaderOrCookie> of(Method method) {
         String descriptor = MethodType.methodType(method.getReturnType(), method.getParameterTypes())
                 .toMethodDescriptorString();
-        return parse(method.getDeclaringClass()).stream().flatMap(type -> {
+        return ClassFiles.parse(method.getDeclaringClass()).stream().flatMap(type -> {
             HeadersInCode search = new HeadersInCode(type);
             search.visit(method.getName(), descriptor);
             return search.found.stream();
         });
-    }
-
-    /** A generated class has no file, and that of a newer Java cannot be parsed. */
-    private static Optional<ClassModel> parse(Class<?> type) {
-        try (InputStream file = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
-            return file == null ? Optional.empty() : Optional.of(ClassFile.of().parse(file.readAllBytes()));
-        } catch (IOException | IllegalArgumentException _) {
-            return Optional.empty();
-        }
     }
 
     private void visit(String name, String descriptor) {
