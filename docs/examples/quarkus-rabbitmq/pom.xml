@@ -28,10 +28,9 @@
   </dependencyManagement>
 
   <dependencies>
-    <!-- For idempotent endpoints, use idempotent-jaxrs-filter instead. -->
     <dependency>
       <groupId>io.idempotent</groupId>
-      <artifactId>idempotent-cdi</artifactId>
+      <artifactId>idempotent-quarkus</artifactId>
       <version>3.0.0</version>
     </dependency>
     <dependency>
@@ -41,10 +40,6 @@
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-jdbc-h2</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-jsonb</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>

@@ -43,7 +43,7 @@ function card(book, entries, outbox) {
   line("events booked", rows.length);
   line("ledger rows", entries.length);
   line("double-booked", doubled, doubled > 0 ? "bad" : "good");
-  line("outbox pending / delivered", outbox.waiting + " / " + outbox.delivered);
+  line("messages delivered", outbox.delivered);
   const created = element("article", "", "card");
   created.append(element("h2", LABELS[book]), list);
   return created;

@@ -6,20 +6,21 @@ import java.math.BigDecimal;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.json.Json;
-import jakarta.json.JsonObject;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 
 import io.idempotent.Idempotent;
+import io.idempotent.outbox.Outbox;
 
 /** Commits an order together with its message, which is published afterwards. */
 @Path("orders")
 @ApplicationScoped
 public class OrderResource {
     public record Order(String number, BigDecimal amount) {}
+
+    public record OrderPlaced(String number) {}
 
     @Inject
     Ledger ledger;
@@ -33,8 +34,6 @@ public class OrderResource {
     @Idempotent(name = "place-order", key = "#{order.number}", payload = "#{order.amount}")
     public void place(Order order) {
         ledger.add(order.number(), order.amount());
-        JsonObject message =
-                Json.createObjectBuilder().add("placed", order.number()).build();
-        outbox.add(message.toString());
+        outbox.add(new OrderPlaced(order.number()));
     }
 }

@@ -17,6 +17,7 @@ import io.idempotent.Idempotency;
 import io.idempotent.OperationInProgressException;
 import io.idempotent.StoreUnavailableException;
 import io.idempotent.TransactionLostException;
+import io.idempotent.quarkus.ConsumerShutdown;
 import io.quarkus.logging.Log;
 import io.smallrye.common.annotation.Blocking;
 import org.apache.kafka.clients.consumer.ConsumerRecord;

@@ -57,14 +57,14 @@ class TransfersIT {
         service.settings.put("quarkus.datasource.jdbc.url", database.url());
         // A backlog then takes several polls.
         service.settings.put("mp.messaging.incoming.bulk.max.poll.records", 10);
-        // These three only shorten the wait after a crash.
+        // These two only shorten the wait after a crash.
         service.settings.put("kafka.group.instance.id", "only-node");
         service.settings.put("idempotent.lease", "5s");
-        service.settings.put("outbox.heartbeat", "PT1S");
+
         service.start();
         awaitConsumed();
         database.allowGates("INSERT", "ledger");
-        database.allowGates("DELETE", "scheduled_tasks");
+        database.allowGates("DELETE", "idempotency_outbox");
     }
 
     @AfterAll
@@ -215,10 +215,10 @@ class TransfersIT {
 
     @Test
     void outbox_retriesARejectedMessage_andRepeatsItWithItsIdAfterACrash() throws Exception {
-        Gate deletion = new Gate("order-message");
+        Gate deletion = new Gate(OrderResource.OrderPlaced.class.getName());
         orders.limitSize(1);
         assertThat(post("orders", transfer("O-4", "5"))).isEqualTo(204);
-        await().until(() -> database.count("scheduled_tasks WHERE consecutive_failures > 0") == 1);
+        await().until(() -> database.count("idempotency_outbox WHERE consecutive_failures > 0") == 1);
         orders.limitSize(100_000);
         deletion.awaitReached();
 
@@ -247,7 +247,7 @@ class TransfersIT {
     }
 
     private static void awaitEmptyOutbox() {
-        await().until(() -> database.count("scheduled_tasks") == 0);
+        await().until(() -> database.count("idempotency_outbox") == 0);
     }
 
     private static void awaitConsumed() {

@@ -11,7 +11,7 @@ import jakarta.annotation.Resource;
 import jakarta.annotation.sql.DataSourceDefinition;
 import jakarta.enterprise.context.ApplicationScoped;
 
-/** One database for the ledger, the keys and the scheduler, so that they commit together. Payara reads its URL from a system property. */
+/** One database for the ledger, the keys and the outbox, so that they commit together. Payara reads its URL from a system property. */
 @DataSourceDefinition(
         name = Database.NAME,
         className = "org.h2.jdbcx.JdbcDataSource",

@@ -26,6 +26,7 @@ import jakarta.ws.rs.ext.Provider;
 
 import io.idempotent.AnonymousAccess;
 import io.idempotent.Idempotent;
+import io.idempotent.outbox.Outbox;
 
 /**
  * Only stores the event, because GitHub waits ten seconds and never retries.
@@ -34,7 +35,7 @@ import io.idempotent.Idempotent;
  * webhooks. In the webhook's settings, choose the content type {@code application/json}. The filter accepts 25 MiB,
  * because GitHub sends up to 25 MB.
  *
- * <p>The task commits with the call, and {@link Sponsorships} is retried after a failure or a crash. Two hooks can
+ * <p>The stored event commits with the call, and {@link Sponsorships} is retried after a failure or a crash. Two hooks can
  * share a delivery id and report one payment, so {@link SponsorPayments} books by delivery id and sponsorship.
  *
  * <p>The signature covers neither header of the key, so a captured request can be resent with a new id. If that
@@ -47,8 +48,11 @@ import io.idempotent.Idempotent;
 @Path("github")
 @RequestScoped
 public class GitHubWebhook {
+    /** An event that has been accepted, and waits in the outbox. */
+    public record SponsorshipEvent(String deliveryId, String json) {}
+
     @Inject
-    TaskQueue tasks;
+    Outbox outbox;
 
     @POST
     @Signed
@@ -63,7 +67,10 @@ public class GitHubWebhook {
             @HeaderParam("X-GitHub-Hook-ID") String hookId,
             @HeaderParam("X-GitHub-Delivery") String deliveryId,
             JsonObject event) {
-        tasks.add(TaskQueue.INBOX, hookId + "/" + deliveryId, event.toString());
+        // Other events, such as a push, can be larger than the outbox allows.
+        if (event.containsKey("sponsorship")) {
+            outbox.add(new SponsorshipEvent(deliveryId, event.toString()));
+        }
         return Response.accepted().build();
     }
 

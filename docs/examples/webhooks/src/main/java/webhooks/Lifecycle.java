@@ -13,17 +13,8 @@ public class Lifecycle implements ServletContextListener {
     @Inject
     Database database;
 
-    @Inject
-    TaskQueue tasks;
-
     @Override
     public void contextInitialized(ServletContextEvent event) {
         database.createTables();
-        tasks.start();
-    }
-
-    @Override
-    public void contextDestroyed(ServletContextEvent event) {
-        tasks.stop();
     }
 }

@@ -10,20 +10,28 @@ import java.time.Duration;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.json.Json;
 
+import io.idempotent.outbox.OutboxHandler;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import webhooks.OrderResource.OrderPlaced;
 
 /** Sends the outbox's messages. A crash can repeat one, so each has an id by which the subscriber deduplicates. */
 @ApplicationScoped
-public class Publisher {
+public class Publisher implements OutboxHandler<OrderPlaced> {
     private final HttpClient client = HttpClient.newHttpClient();
 
     @Inject
     @ConfigProperty(name = "orders.subscriber")
     String subscriber;
 
-    /** Throws unless the subscriber has acknowledged the message, so that db-scheduler retries it. */
-    public void send(String id, String json) {
+    /** Throws unless the subscriber has acknowledged the message, so that the outbox retries it. */
+    @Override
+    public void deliver(String id, OrderPlaced message) {
+        String json = Json.createObjectBuilder()
+                .add("placed", message.number())
+                .build()
+                .toString();
         HttpRequest request = HttpRequest.newBuilder(URI.create(subscriber))
                 .timeout(Duration.ofSeconds(30))
                 .header("Idempotency-Key", id)

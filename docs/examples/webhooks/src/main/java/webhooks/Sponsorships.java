@@ -11,25 +11,27 @@ import jakarta.json.JsonObject;
 import jakarta.transaction.Transactional;
 
 import io.idempotent.Idempotent;
+import io.idempotent.outbox.OutboxHandler;
+import webhooks.GitHubWebhook.SponsorshipEvent;
 
-/** The work for GitHub's events. It is idempotent, because a node can crash after its commit and before the task is deleted. */
+/** The work for GitHub's events. It is idempotent, because a node can crash after its commit and before the message is deleted. */
 @ApplicationScoped
-public class Sponsorships {
+public class Sponsorships implements OutboxHandler<SponsorshipEvent> {
     @Inject
     SponsorPayments payments;
 
+    @Override
     @Transactional
     @Idempotent(
             name = "github-work",
-            key = "#{deliveryId}",
+            key = "#{id}",
             payload = {})
-    public void process(String deliveryId, String json) {
-        JsonObject event = Json.createReader(new StringReader(json)).readObject();
-        if (event.containsKey("sponsorship") && event.getString("action").equals("created")) {
+    public void deliver(String id, SponsorshipEvent stored) {
+        JsonObject event = Json.createReader(new StringReader(stored.json())).readObject();
+        if (event.getString("action").equals("created")) {
             JsonObject sponsorship = event.getJsonObject("sponsorship");
             int cents = sponsorship.getJsonObject("tier").getInt("monthly_price_in_cents");
-            String withoutHook = deliveryId.substring(deliveryId.indexOf('/') + 1);
-            payments.book(withoutHook, sponsorship.getString("node_id"), cents);
+            payments.book(stored.deliveryId(), sponsorship.getString("node_id"), cents);
         }
     }
 }

@@ -3,21 +3,19 @@
 package webhooks;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Alternative;
 import jakarta.inject.Inject;
 
 import io.idempotent.junit.IdempotentTest;
+import io.idempotent.outbox.PendingMessages;
 import io.idempotent.testkit.Retries;
 import org.junit.jupiter.api.Test;
 
@@ -45,17 +43,13 @@ class RetrySafetyTest {
     }
 
     @Test
-    void orderWithAnOutbox_isSafeToRetry(OrderResource orders, TaskQueue tasks, CountingPublisher publisher)
+    void orderWithAnOutbox_isSafeToRetry(OrderResource orders, CountingPublisher publisher, PendingMessages pending)
             throws Exception {
-        tasks.start();
-        try {
-            Retries.assertSafe(
-                    () -> orders.place(new OrderResource.Order("SO-7", BigDecimal.TEN)),
-                    () -> ledger.rows("SO-7"),
-                    publisher::count);
-        } finally {
-            tasks.stop();
-        }
+        Retries.assertSafe(
+                () -> orders.place(new OrderResource.Order("SO-7", BigDecimal.TEN)), () -> ledger.rows("SO-7"));
+
+        pending.awaitDelivery(Duration.ofSeconds(10));
+        assertEquals(1, publisher.count());
     }
 
     private void deliver(String id, String status) throws Exception {
@@ -73,25 +67,12 @@ class RetrySafetyTest {
         private final AtomicInteger sent = new AtomicInteger();
 
         @Override
-        public void send(String id, String json) {
+        public void deliver(String id, OrderResource.OrderPlaced message) {
             sent.incrementAndGet();
         }
 
         int count() {
             return sent.get();
-        }
-    }
-
-    @Dependent
-    static class PlainThreads implements ManagedThreadFactory {
-        @Override
-        public Thread newThread(Runnable work) {
-            return new Thread(work);
-        }
-
-        @Override
-        public ForkJoinWorkerThread newThread(ForkJoinPool pool) {
-            return ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(pool);
         }
     }
 }

@@ -52,7 +52,7 @@ class WebhooksIT {
         settings.put("alipay.public-key", publicKey);
         settings.put("orders.subscriber", subscriber.url());
         // Only to notice a crash sooner.
-        settings.put("tasks.heartbeat", "PT1S");
+
         settings.put("idempotent.lease", "PT10S");
         server = new Server(settings);
         server.start();
@@ -101,7 +101,7 @@ class WebhooksIT {
     void largestDeliveryOfGitHub_isAccepted() throws Exception {
         assertThat(status(new Senders(server, alipayKeys).paddedPing(25_000_000)))
                 .isEqualTo(202);
-        await().until(() -> database.count("scheduled_tasks") == 0);
+        await().until(() -> database.count("idempotency_outbox") == 0);
     }
 
     @Test
@@ -131,20 +131,21 @@ class WebhooksIT {
     @Test
     void nodeKilledAfterThe202_doesTheWorkOnce() throws Exception {
         crashPoint("S-before-commit", "AFTER INSERT ON ledger");
-        crashPoint("S-after-commit", "BEFORE DELETE ON scheduled_tasks");
+        crashPoint("S-after-commit", "BEFORE DELETE ON idempotency_outbox");
+        crashPoint("S-not-started", "BEFORE UPDATE ON idempotency_outbox");
         List<String> events = List.of("S-before-commit", "S-after-commit", "S-not-started");
         try {
             assertThat(status(sponsorship("S-before-commit"))).isEqualTo(202);
             assertThat(status(sponsorship("S-after-commit"))).isEqualTo(202);
             await().until(() -> CrashPoint.isReached("S-before-commit") && CrashPoint.isReached("S-after-commit"));
-            // Both threads of the scheduler are busy now.
             assertThat(status(sponsorship("S-not-started"))).isEqualTo(202);
+            await().until(() -> CrashPoint.isReached("S-not-started"));
             server.kill();
         } finally {
             CrashPoint.failHeldStatements();
         }
         assertThat(events).map(WebhooksIT::rows).containsExactly(0, 1, 0);
-        assertThat(database.count("scheduled_tasks")).isEqualTo(3);
+        assertThat(database.count("idempotency_outbox")).isEqualTo(3);
 
         server.start();
         assertThat(events).map(WebhooksIT::booked).containsExactly(1, 1, 1);
@@ -158,9 +159,9 @@ class WebhooksIT {
 
     @Test
     void nodeKilledBeforeOrAfterTheCommit_leavesOneOrderAndItsMessage() throws Exception {
-        crashPoint("O-sent", "BEFORE DELETE ON scheduled_tasks");
-        crashPoint("O-committed", "BEFORE UPDATE ON scheduled_tasks");
-        crashPoint("O-uncommitted", "AFTER INSERT ON scheduled_tasks");
+        crashPoint("O-sent", "BEFORE DELETE ON idempotency_outbox");
+        crashPoint("O-committed", "BEFORE UPDATE ON idempotency_outbox");
+        crashPoint("O-uncommitted", "AFTER INSERT ON idempotency_outbox");
         List<String> orders = List.of("O-sent", "O-committed", "O-uncommitted");
         try {
             for (String order : List.of("O-sent", "O-committed")) {
@@ -175,7 +176,7 @@ class WebhooksIT {
             CrashPoint.failHeldStatements();
         }
         assertThat(orders).map(WebhooksIT::rows).containsExactly(1, 1, 0);
-        assertThat(database.count("scheduled_tasks")).isEqualTo(2);
+        assertThat(database.count("idempotency_outbox")).isEqualTo(2);
         assertThat(subscriber.messages()).map(Subscriber.Message::json).containsExactly(message("O-sent"));
 
         server.start();
@@ -202,7 +203,7 @@ class WebhooksIT {
                     .map(Subscriber.Message::id)
                     .doesNotHaveDuplicates();
         }
-        await().until(() -> database.count("scheduled_tasks") == 0);
+        await().until(() -> database.count("idempotency_outbox") == 0);
     }
 
     @Test
@@ -229,7 +230,7 @@ class WebhooksIT {
     void failedWork_isRetriedWithoutARedelivery() throws Exception {
         try (var outage = reject("ledger", "TRUE")) {
             assertThat(status(sponsorship("S-retried"))).isEqualTo(202);
-            await().until(() -> database.count("scheduled_tasks WHERE consecutive_failures > 0") == 1);
+            await().until(() -> database.count("idempotency_outbox WHERE consecutive_failures > 0") == 1);
         }
         assertThat(booked("S-retried")).isOne();
     }
@@ -299,7 +300,7 @@ class WebhooksIT {
 
     /** The rows of an order, once all accepted work is done. */
     private static int booked(String order) throws SQLException {
-        await().pollDelay(Duration.ZERO).until(() -> database.count("scheduled_tasks") == 0);
+        await().pollDelay(Duration.ZERO).until(() -> database.count("idempotency_outbox") == 0);
         return rows(order);
     }
 

@@ -13,9 +13,10 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.ServerErrorException;
 import jakarta.ws.rs.core.Response.Status;
 
+import io.idempotent.outbox.Outbox;
 import io.idempotent.sample.ledger.Book;
 import io.idempotent.sample.ledger.Ledger;
-import io.idempotent.sample.ledger.Outbox;
+import io.idempotent.sample.ledger.PaymentBooked;
 import io.idempotent.sample.ledger.Receipt;
 
 /** The business logic. It knows nothing of idempotency, and runs in its caller's transaction. */
@@ -42,7 +43,7 @@ public class BookingService {
                 notification.amount(),
                 notification.currency());
         ledger.add(book, receipt, notification.paidAt());
-        outbox.add(book, receipt);
+        outbox.add(new PaymentBooked(book, receipt.orderNo(), receipt.amount(), receipt.currency()));
         bank.confirm(book, receipt);
         return receipt;
     }

@@ -36,6 +36,7 @@ import io.idempotent.internal.declaration.Modules;
 import io.idempotent.internal.operator.StoresHealth;
 import io.idempotent.internal.server.payara.GlassFish;
 import io.idempotent.internal.server.quarkus.Quarkus;
+import io.idempotent.internal.support.settings.Configuration;
 import io.idempotent.internal.support.settings.Findings;
 import io.idempotent.internal.support.settings.Message;
 import io.idempotent.internal.support.settings.Problem;
@@ -294,8 +295,26 @@ public class DeploymentChecks implements BuildCompatibleExtension {
         return !idempotent.isEmpty() && !provided.contains(ResultCodec.class.getName());
     }
 
+    /**
+     * Reads the settings. A Quarkus application with a pool and no other store will use its datasource, so its operations
+     * are checked as durable. With Redisson, an address at run time could still make them volatile.
+     */
+    private Settings readSettings(Messages ofContainer) {
+        Configuration configuration = Configuration.of(ConfigProvider.getConfig());
+        Settings given = SettingsReader.read(configuration::value);
+        boolean namesStore = given.hasDurableStore() || given.isInMemory() || hasRedisBean;
+        boolean hasOnlyPool = Quarkus.isArc(ofContainer)
+                && Quarkus.hasAtRunTime(Quarkus.POOL_EXTENSION)
+                && !Quarkus.hasAtRunTime(REDIS_CLIENT);
+        if (namesStore || !hasOnlyPool) {
+            return given;
+        }
+        return SettingsReader.read(
+                name -> name.equals("idempotent.datasource") ? Optional.of("default") : configuration.value(name));
+    }
+
     private Set<Problem> findProblems(Set<String> idempotent, Messages messages) {
-        Settings settings = SettingsReader.read(ConfigProvider.getConfig());
+        Settings settings = readSettings(messages);
         Supplier<BeanClassCheck> newCheck = () -> new BeanClassCheck(new DeploymentContext(
                         settings,
                         hasRedisBean || settings.redis().isConfigured(),

@@ -34,7 +34,10 @@ public final class MethodCheck {
     private static final String SET_RECOVERY =
             "'recovery': RETRY runs the method again, RECONCILE asks your Reconciler bean. A retry repeats a remote"
                     + " call, even after a rollback, so choose RECONCILE unless that is harmless";
-    private static final String ADD_A_TRANSACTION = "Use @Transactional(rollbackOn = Exception.class)";
+    private static final String ADD_A_TRANSACTION =
+            "If one transactional method of another bean has all its writes, move @Idempotent to that method."
+                    + " Otherwise use @Transactional(rollbackOn = Exception.class), which delays every commit to the"
+                    + " method's end, so send messages through an outbox";
     private static final String ADD_A_TRANSACTION_TO_AN_EJB =
             "Use container-managed transactions with @TransactionAttribute(REQUIRED)";
 

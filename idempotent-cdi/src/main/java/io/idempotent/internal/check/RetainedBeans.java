@@ -22,6 +22,7 @@ import io.idempotent.IdempotencyContext;
 import io.idempotent.IdempotencyRecords;
 import io.idempotent.internal.bridge.AnswerFormat;
 import io.idempotent.internal.cdi.HttpBridge;
+import io.idempotent.internal.cdi.runtime.AddOn;
 import io.idempotent.internal.server.quarkus.Quarkus;
 import io.idempotent.internal.support.types.DeclaredTypes;
 import io.idempotent.internal.tx.ContainerTransactions;
@@ -66,6 +67,7 @@ public interface RetainedBeans {
     class Core implements RetainedBeans {
         @Inject
         void ofLibrary(
+                Instance<AddOn> addOns,
                 Instance<AfterCommitTasks> tasks,
                 Instance<HttpBridge> bridge,
                 Instance<AnswerFormat> responses,

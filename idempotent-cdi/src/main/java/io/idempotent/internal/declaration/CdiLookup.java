@@ -147,6 +147,11 @@ public final class CdiLookup implements ServerLookup {
         return getIfUnambiguous(selectCandidates(type), type);
     }
 
+    /** Returns all beans of a type. */
+    public <T> List<T> all(Class<T> type) {
+        return beans.select(type, Any.Literal.INSTANCE).stream().toList();
+    }
+
     /** Returns one of the library's own beans. The container throws if that bean is missing. */
     public <T> T required(Class<T> type) {
         return beans.select(type).get();

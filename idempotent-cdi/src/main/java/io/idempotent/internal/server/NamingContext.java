@@ -22,6 +22,8 @@ public final class NamingContext {
     /** The packages of WildFly's context service. Payara and Open Liberty inject resources without this workaround. */
     private static final List<String> PACKAGES = List.of("org.jboss.", "org.wildfly.");
 
+    private static final String SERVICE = "java:comp/DefaultContextService";
+
     private final Executor inContext;
 
     NamingContext(Executor inContext) {
@@ -30,8 +32,15 @@ public final class NamingContext {
 
     /** Captures the calling thread's context on WildFly. It includes the user, so do not call this in a request. */
     public static NamingContext capture(ServerLookup server) {
-        return server.jndi(Object.class, "java:comp/DefaultContextService")
+        return server.jndi(Object.class, SERVICE)
                 .filter(service -> PACKAGES.stream().anyMatch(service.getClass().getName()::startsWith))
+                .map(NamingContext::captureWith)
+                .orElse(NONE);
+    }
+
+    /** Captures the context on each server that has Jakarta Concurrency, for tasks that no managed executor runs. */
+    public static NamingContext captureOnAnyServer(ServerLookup server) {
+        return server.jndi(Object.class, SERVICE)
                 .map(NamingContext::captureWith)
                 .orElse(NONE);
     }
@@ -53,7 +62,8 @@ public final class NamingContext {
         return task -> threads.execute(() -> run(task));
     }
 
-    private void run(Runnable task) {
+    /** Runs a task on the calling thread, in this context. */
+    public void run(Runnable task) {
         AtomicBoolean hasStarted = new AtomicBoolean();
         try {
             inContext.execute(() -> {

@@ -3,9 +3,9 @@
 package io.idempotent.sample.ledger;
 
 /**
- * How far the relay is.
+ * How far the outbox is.
  *
- * @param waiting rows that are still in the outbox
- * @param delivered rows that the relay has delivered
+ * @param waiting the messages of both books that are still in the outbox, up to 1,000
+ * @param delivered the book's messages that have been delivered
  */
 public record OutboxCount(long waiting, long delivered) {}

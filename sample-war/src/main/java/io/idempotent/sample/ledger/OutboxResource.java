@@ -11,15 +11,22 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 
-/** Shows whether the relay keeps up. */
+import io.idempotent.outbox.PendingMessages;
+
+/** Shows whether the outbox keeps up. */
 @Path("outbox")
 @RequestScoped
 public class OutboxResource {
+    private static final int MOST_LISTED = 1000;
+
     @Inject
-    Outbox outbox;
+    Notices notices;
+
+    @Inject
+    PendingMessages pending;
 
     /**
-     * Counts the rows of a book.
+     * Counts the messages.
      *
      * @param book guarded or unguarded
      * @return how many wait and how many were delivered
@@ -27,6 +34,6 @@ public class OutboxResource {
     @GET
     @Produces(MediaType.APPLICATION_JSON)
     public OutboxCount count(@QueryParam("book") @DefaultValue("guarded") String book) {
-        return outbox.count(Book.of(book));
+        return new OutboxCount(pending.oldest(MOST_LISTED).size(), notices.countDelivered(Book.of(book)));
     }
 }

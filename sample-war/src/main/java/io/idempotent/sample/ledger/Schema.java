@@ -19,7 +19,6 @@ class Schema {
                     ENTRY
                             + "document_no VARCHAR(64) NOT NULL, channel VARCHAR(32) NOT NULL, notify_id VARCHAR(255) NOT NULL, paid_at VARCHAR(40) NOT NULL,"
                             + " booked_at TIMESTAMP DEFAULT CURRENT_TIMESTAMP NOT NULL)",
-            "outbox", ENTRY + "written_at TIMESTAMP DEFAULT CURRENT_TIMESTAMP NOT NULL)",
             "delivered", ENTRY + "delivered_at TIMESTAMP DEFAULT CURRENT_TIMESTAMP NOT NULL)");
 
     @Inject

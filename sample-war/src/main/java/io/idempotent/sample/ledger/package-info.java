@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-/** The ledger and the outbox, on plain JDBC. */
+/** The ledger and the receiver of the outbox's messages, on plain JDBC. */
 @NullMarked
 package io.idempotent.sample.ledger;
 

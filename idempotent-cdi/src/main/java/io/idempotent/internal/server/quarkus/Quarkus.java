@@ -38,7 +38,15 @@ public final class Quarkus {
     /** This class exists if the application has the Quarkus extension for Hibernate. */
     public static final String HIBERNATE_EXTENSION = "io.quarkus.hibernate.orm.PersistenceUnit";
 
+    /** This class exists if the application has the Quarkus extension for JDBC pools. */
+    public static final String POOL_EXTENSION = "io.quarkus.agroal.DataSource";
+
     private Quarkus() {}
+
+    /** Returns whether the running application will have a class. Its build has more classes than that. */
+    public static boolean hasAtRunTime(String className) {
+        return ServerLookup.hasClass(className) && !isBuildOnly(className);
+    }
 
     /** Returns whether the application has the Quarkus extension for Hibernate. */
     public static boolean hasHibernate() {

@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.redis;
 
+import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -10,18 +11,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import org.redisson.config.ClusterServersConfig;
 import org.redisson.config.Config;
+import org.redisson.config.MasterSlaveServersConfig;
+import org.redisson.config.ReplicatedServersConfig;
+import org.redisson.config.SentinelServersConfig;
+import org.redisson.config.SingleServerConfig;
 import org.redisson.misc.RedisURI;
 
-/**
- * Checks the addresses of a Redisson configuration in every server mode. It is a copy of that configuration, because only
- * a subclass can read a mode's section without selecting that mode.
- */
-final class RedissonAddresses extends Config {
-
-    RedissonAddresses(Config config) {
-        super(config);
-    }
+/** Checks the addresses of a Redisson configuration in every server mode. */
+record RedissonAddresses(Config config) {
 
     /** Describes the first address that Redisson would reject or misread, and quotes no address. */
     Optional<String> findProblem() {
@@ -39,30 +38,43 @@ final class RedissonAddresses extends Config {
     }
 
     private Stream<Address> ofSingleServer() {
-        return Stream.ofNullable(getSingleServerConfig())
-                .flatMap(mode -> one("address", mode.getAddress(), mode.getDatabase()));
+        return section(SingleServerConfig.class).flatMap(mode -> one("address", mode.getAddress(), mode.getDatabase()));
     }
 
     private Stream<Address> ofSentinel() {
-        return Stream.ofNullable(getSentinelServersConfig())
+        return section(SentinelServersConfig.class)
                 .flatMap(mode -> all("sentinelAddresses", mode.getSentinelAddresses(), mode.getDatabase()));
     }
 
     private Stream<Address> ofCluster() {
-        return Stream.ofNullable(getClusterServersConfig())
+        return section(ClusterServersConfig.class)
                 .flatMap(mode -> all("nodeAddresses", mode.getNodeAddresses(), mode.getDatabase()));
     }
 
     private Stream<Address> ofReplicas() {
-        return Stream.ofNullable(getReplicatedServersConfig())
+        return section(ReplicatedServersConfig.class)
                 .flatMap(mode -> all("nodeAddresses", mode.getNodeAddresses(), mode.getDatabase()));
     }
 
     private Stream<Address> ofMasterAndSlaves() {
-        return Stream.ofNullable(getMasterSlaveServersConfig())
+        return section(MasterSlaveServersConfig.class)
                 .flatMap(mode -> Stream.concat(
                         one("masterAddress", mode.getMasterAddress(), mode.getDatabase()),
                         all("slaveAddresses", mode.getSlaveAddresses(), mode.getDatabase())));
+    }
+
+    /**
+     * Reads a mode's section without selecting that mode, which only a protected getter does. A subclass could call it,
+     * but each Quarkus build without Redisson would warn of the missing superclass.
+     */
+    private <T> Stream<T> section(Class<T> type) {
+        try {
+            Method getter = Config.class.getDeclaredMethod("get" + type.getSimpleName());
+            getter.setAccessible(true);
+            return Stream.ofNullable(getter.invoke(config)).map(type::cast);
+        } catch (ReflectiveOperationException otherVersion) {
+            throw new IllegalStateException("This version of Redisson is not supported", otherVersion);
+        }
     }
 
     private static Stream<Address> all(String property, @Nullable Collection<String> urls, int database) {

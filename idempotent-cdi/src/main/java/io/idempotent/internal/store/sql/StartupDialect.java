@@ -9,6 +9,7 @@ import java.util.Optional;
 
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.Sql;
+import io.idempotent.internal.store.sql.statement.TableNames;
 import io.idempotent.internal.store.sql.statement.TextEncoding;
 
 /** What startup asks of a database: its schema, its version and its settings. */
@@ -42,6 +43,16 @@ public interface StartupDialect {
      * or if this database always looks in the connection's current schema.
      */
     Optional<String> schemaOf(Connection connection, String table) throws SQLException;
+
+    /**
+     * Returns true if a table is certainly missing, or hidden from this user. This spares a statement that would fail,
+     * which some drivers log.
+     *
+     * @param table the name with its prefix, and without its schema
+     */
+    default boolean lacksTable(Connection connection, TableNames names, String table) throws SQLException {
+        return false;
+    }
 
     /** One column of the key of an index, with both names as the database spells them. */
     record IndexColumn(String index, String column) {}

@@ -175,8 +175,11 @@ class LiteTest {
                                 114,
                                 "Durable#pay(String)",
                                 "the operation is durable, but the method is not itself transactional, so a crash"
-                                        + " leaves its outcome unknown. Use @Transactional(rollbackOn ="
-                                        + " Exception.class); a constraint violation may then be thrown at the"
+                                        + " leaves its outcome unknown. If one transactional method of another bean"
+                                        + " has all its writes, move @Idempotent to that method. Otherwise use"
+                                        + " @Transactional(rollbackOn = Exception.class), which delays every commit to the"
+                                        + " method's end, so send messages through an outbox;"
+                                        + " a constraint violation may then be thrown at the"
                                         + " commit, outside the method's own catch, unless it calls flush(). Or set"
                                         + " 'recovery': RETRY runs the method again, RECONCILE asks your Reconciler"
                                         + " bean. A retry repeats a remote call, even after a rollback, so choose"

@@ -33,6 +33,7 @@ public final class Bench {
         parts.put("front", new FrontPart());
         parts.put("locks", new LocksPart());
         parts.put("uncontended-locks", new UncontendedLocksPart());
+        parts.put("outbox", new OutboxPart());
         parts.put("search", new SearchPart());
         parts.put("cors", new CorsPart());
         parts.put("features", new FeaturesPart());

@@ -13,6 +13,7 @@ import java.util.Map;
 
 import io.agroal.api.AgroalDataSource;
 import io.idempotent.Idempotent;
+import io.idempotent.outbox.Outbox;
 import io.idempotent.testing.Release;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ final class PreviousRelease {
     static final String VERSION = Release.previous().version();
 
     private static final URL BENCHMARK = locate(Bench.class);
-    private static final List<URL> HIDDEN = List.of(BENCHMARK, locate(Idempotent.class));
+    private static final List<URL> HIDDEN = List.of(BENCHMARK, locate(Idempotent.class), locate(Outbox.class));
     private static final ClassLoader LOADER = new URLClassLoader(new URL[] {findJar(), BENCHMARK}, new Shared());
 
     private PreviousRelease() {}

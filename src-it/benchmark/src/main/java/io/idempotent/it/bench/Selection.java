@@ -10,7 +10,7 @@ import java.util.Optional;
 final class Selection {
     /** The parts whose figures the manual publishes. */
     private static final String PUBLISHED =
-            "inbox,async-commit,scale,redis,front,locks,cors,features,costs,endpoint,server,memory,startup";
+            "inbox,async-commit,scale,redis,front,locks,outbox,cors,features,costs,endpoint,server,memory,startup";
 
     private Selection() {}
 

@@ -88,7 +88,8 @@ public final class Ear {
 
     /** A WAR with the {@link OrderDesk}, in which one of the library's two jars is that of the previous release. */
     public static Deployment warWithReleased(String module) {
-        Libraries others = Libraries.ofSample("(?!" + module + ")idempotent-.*").and(Libraries.redisson());
+        Libraries others =
+                Libraries.ofSample("(?!" + module + ")idempotent-(cdi|jaxrs).*").and(Libraries.redisson());
         WebArchive war = TestArchives.war(others, SETTINGS)
                 .addAsLibrary(Release.previous().jar(module).toFile())
                 .addClass(OrderDesk.class);

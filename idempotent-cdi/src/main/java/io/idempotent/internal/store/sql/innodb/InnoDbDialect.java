@@ -4,6 +4,7 @@ package io.idempotent.internal.store.sql.innodb;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.sql.Statement;
@@ -155,6 +156,18 @@ abstract class InnoDbDialect extends StandardDialect {
     @Override
     public String name() {
         return "mariadb";
+    }
+
+    @Override
+    public boolean lacksTable(Connection connection, TableNames names, String table) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement("SELECT 1 FROM information_schema.tables"
+                + " WHERE table_schema = COALESCE(?, DATABASE()) AND table_name = ?")) {
+            query.setString(1, names.schema().orElse(null));
+            query.setString(2, table);
+            try (ResultSet found = query.executeQuery()) {
+                return !found.next();
+            }
+        }
     }
 
     @Override

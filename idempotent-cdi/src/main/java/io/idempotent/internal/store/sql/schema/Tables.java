@@ -208,10 +208,8 @@ final class Tables {
      * second table would be created in another schema, and would hide the records of the first.
      */
     boolean exists(String table) throws SQLException {
-        if (dialect.schemaOf(connection, names.of(table)).isPresent()) {
-            return true;
-        }
-        return isReadable(table);
+        return dialect.schemaOf(connection, names.of(table)).isPresent()
+                || (!dialect.lacksTable(connection, names, table) && isReadable(table));
     }
 
     boolean isReadable(String table) {
