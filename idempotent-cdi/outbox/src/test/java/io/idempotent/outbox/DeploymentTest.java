@@ -98,7 +98,11 @@ class DeploymentTest {
             CdiLookup server = new CdiLookup(container, container.getBeanManager());
             try (Background background = Background.of(server, NamingContext.NONE)) {
                 var host = new AddOn.Host(
-                        SettingsReader.read(_ -> Optional.empty()), Optional.empty(), server, background);
+                        Optional.empty(),
+                        SettingsReader.read(_ -> Optional.empty()),
+                        Optional.empty(),
+                        server,
+                        background);
                 return catchThrowableOfType(DeploymentException.class, () -> new OutboxRuntime().start(host))
                         .getMessage();
             }

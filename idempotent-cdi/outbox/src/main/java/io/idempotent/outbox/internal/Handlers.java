@@ -87,6 +87,14 @@ final class Handlers {
         return byName.values().stream().map(Handler::messages).toList();
     }
 
+    /** Returns the class of each handler, by the name of its messages. */
+    Map<String, String> classes() {
+        Map<String, String> classes = new HashMap<>();
+        byName.forEach((name, handler) ->
+                classes.put(name, handler.bean().getBeanClass().getName()));
+        return classes;
+    }
+
     /** Returns the type under which a message is stored, or throws unless exactly one handler takes it. */
     MessageType typeOf(Object message) {
         List<MessageType> matching = new ArrayList<>(types());

@@ -35,6 +35,7 @@ public class OutboxRuntime implements Outbox, AddOn {
 
     /** Declares injection points, without which Quarkus would remove these beans as unused. */
     @Inject
+    @SuppressWarnings("UnusedVariable") // The parameters only serve as injection points.
     void retain(@Any Instance<OutboxHandler<?>> handlers, @Any Instance<TenantSwitch> tenants) {}
 
     @Override

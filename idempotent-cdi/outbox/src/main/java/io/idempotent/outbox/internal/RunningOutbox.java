@@ -7,6 +7,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.ReentrantLock;
@@ -37,13 +38,14 @@ final class RunningOutbox implements AddOn.Running {
     private final Databases databases;
     private final Tenants tenants;
     private final Handlers handlers;
+    private final Optional<MessageOwners> owners;
     private final Backlog backlog;
     private final AfterCommitTasks afterCommit;
     private final ThreadFactory threads;
     private final NamingContext naming;
     private final long createdAt = System.nanoTime();
 
-    /** Guards the changes of the following fields. It is held during JDBC calls, so it is no monitor. */
+    /** Keeps the relay from starting twice, or after the stop. */
     private final ReentrantLock lock = new ReentrantLock();
 
     private volatile @Nullable OutboxTable table;
@@ -65,6 +67,7 @@ final class RunningOutbox implements AddOn.Running {
             throw new DeploymentException("The outbox cannot start:\n" + String.join("\n", problems));
         }
         databases = host.databases().orElseThrow();
+        owners = host.application().map(name -> new MessageOwners(name, handlers.classes()));
         backlog = new Backlog(handlers.types().stream().map(MessageType::name).toList(), CLOCK);
         threads = DaemonThreads.of(host.server(), "outbox");
         naming = NamingContext.captureOnAnyServer(host.server());
@@ -112,6 +115,7 @@ final class RunningOutbox implements AddOn.Running {
         if (known == null) {
             // Threads may do this at once, as nodes do.
             known = new OutboxSchema(database()).open(settings.schema());
+            owners.ifPresent(names -> names.claim(databases.current().sql()));
             table = known;
         }
         return known;

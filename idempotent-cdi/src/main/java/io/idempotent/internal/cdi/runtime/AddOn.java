@@ -25,9 +25,15 @@ public interface AddOn {
     /**
      * What the library shares with an add-on.
      *
+     * @param application the name of the application, if its runtime gives it one
      * @param databases those of {@code idempotent.datasource}, unless the records are in another store
      */
-    record Host(Settings settings, Optional<Databases> databases, CdiLookup server, Background background) {}
+    record Host(
+            Optional<String> application,
+            Settings settings,
+            Optional<Databases> databases,
+            CdiLookup server,
+            Background background) {}
 
     /** An add-on that has started. */
     interface Running extends AutoCloseable {

@@ -30,7 +30,6 @@ import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 
-import io.idempotent.jaxrs.internal.platform.ClassFiles;
 
 /**
  * Proves that a response filter only sets headers, as for CORS, and so is repeatable without a declaration. Each of its

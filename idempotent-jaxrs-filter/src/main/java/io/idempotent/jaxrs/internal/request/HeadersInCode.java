@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import io.idempotent.jaxrs.internal.platform.ClassFiles;
+import io.idempotent.jaxrs.internal.provider.ClassFiles;
 
 /**
  * Finds the headers and cookies that a method reads by a constant name from {@code HttpHeaders} or the servlet request.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Idempotent for Jakarta EE authors
-package io.idempotent.jaxrs.internal.platform;
+package io.idempotent.jaxrs.internal.provider;
 
 import java.io.IOException;
 import java.io.InputStream;
