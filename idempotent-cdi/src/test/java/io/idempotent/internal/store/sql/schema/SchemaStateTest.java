@@ -2,6 +2,10 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql.schema;
 
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -9,9 +13,13 @@ import io.idempotent.internal.declaration.CdiLookup;
 import io.idempotent.internal.store.sql.Dialect;
 import io.idempotent.internal.store.sql.SqlFixture;
 import io.idempotent.internal.store.sql.dialect.Dialects;
+import io.idempotent.internal.store.sql.statement.TableNames;
 import io.idempotent.internal.support.settings.Settings;
 import io.idempotent.internal.support.settings.SettingsReader;
+import io.idempotent.testing.LogBook;
+import io.idempotent.testing.TestDatabase;
 import org.jboss.weld.environment.se.WeldContainer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,6 +40,22 @@ class SchemaStateTest {
             assertThat(SchemaState.of(server, "default", settings, failing)).isEqualTo(SchemaState.UNKNOWN);
             assertThat(SchemaState.of(server, "jdbc/missing", settings, Dialects::of))
                     .isEqualTo(SchemaState.UNKNOWN);
+        }
+    }
+
+    /** MariaDB's driver logs each failed statement as a warning. */
+    @Test
+    @Tag("slow")
+    void missingTables_areFoundWithoutAFailedStatement() throws SQLException {
+        try (Connection connection = DriverManager.getConnection(TestDatabase.MARIADB.newUrl());
+                Statement statement = connection.createStatement();
+                LogBook log = LogBook.ofAllLoggers()) {
+            Tables tables = new Tables(connection, Dialects.of("MariaDB"), TableNames.DEFAULT);
+            statement.execute("CREATE TABLE present (id INT)");
+
+            assertThat(tables.exists("present")).isTrue();
+            assertThat(tables.exists("never_created")).isFalse();
+            assertThat(log.warnings()).noneMatch(line -> line.contains("never_created"));
         }
     }
 }
