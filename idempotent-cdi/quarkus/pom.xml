@@ -25,6 +25,11 @@
       <groupId>io.idempotent</groupId>
       <artifactId>idempotent-jaxrs-filter</artifactId>
     </dependency>
+    <!-- The HTTP jar's beans need this even in an application without endpoints. -->
+    <dependency>
+      <groupId>jakarta.ws.rs</groupId>
+      <artifactId>jakarta.ws.rs-api</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-agroal</artifactId>

@@ -119,7 +119,10 @@ abstract class OutboxContract {
             });
             assertThat(subscriber.deliveries()).filteredOn("order", "bad").containsOnly(new Delivery(id, "bad"));
             assertThat(subscriber.orders()).containsOnlyOnce("good");
-            assertThat(log.warnings()).anyMatch(line -> line.contains("Delivery 2 of a message of"));
+            assertThat(log.records())
+                    .filteredOn(entry -> entry.getMessage().startsWith("Delivery 2 of a message of"))
+                    .singleElement()
+                    .satisfies(entry -> assertThat(entry.getThrown()).hasMessage("The receiver is down"));
             assertThatThrownBy(() -> pending.awaitDelivery(Duration.ZERO)).hasMessageContaining("is still pending");
         }
     }

@@ -111,10 +111,10 @@ final class Handlers {
                 + " that implements OutboxHandler<" + type + ">, with a scope such as @ApplicationScoped");
     }
 
-    /** Reads a message, and passes it to the handler of that name, as the tenant who added it. */
-    void deliver(String name, String id, byte[] data) throws Exception {
+    /** Reads a message, and passes it to the handler of that name, as the tenant who added it. Returns true. */
+    boolean deliver(String name, String id, byte[] data) throws Exception {
         Handler handler = Objects.requireNonNull(byName.get(name));
-        server.inRequestContext(() -> {
+        return server.inRequestContext(() -> {
             StoredMessage stored;
             Object message;
             try {

@@ -5,7 +5,10 @@ package io.idempotent.outbox.internal;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadFactory;
 
 import com.github.kagkarlsson.scheduler.Scheduler;
@@ -66,16 +69,16 @@ final class Relay {
     private Task<byte[]> createTask(MessageType type) {
         return Tasks.oneTime(type.name(), byte[].class)
                 .onFailure(Relay::retryLater)
-                .execute((message, _) -> naming.run(() -> deliver(message)));
+                .execute((message, _) -> deliver(message));
     }
 
+    /** The future carries the handler's exception past the server's proxy, which would wrap it twice. */
     private void deliver(TaskInstance<byte[]> message) {
-        try {
-            handlers.deliver(message.getTaskName(), message.getId(), message.getData());
-        } catch (RuntimeException failure) {
-            throw failure;
-        } catch (Exception failure) {
-            throw new IllegalStateException("The handler has thrown a checked exception", failure);
+        FutureTask<Boolean> delivery =
+                new FutureTask<>(() -> handlers.deliver(message.getTaskName(), message.getId(), message.getData()));
+        naming.run(delivery);
+        if (delivery.state() != Future.State.SUCCESS) {
+            throw new CompletionException(delivery.exceptionNow());
         }
     }
 
@@ -86,7 +89,9 @@ final class Relay {
                 Level.WARNING,
                 "Delivery " + (message.consecutiveFailures + 1) + " of a message of " + message.getTaskName()
                         + " has failed, and is retried in " + delay.toSeconds() + " s. PendingMessages lists it.",
-                failed.getCause().orElse(null));
+                failed.getCause()
+                        .map(each -> each instanceof CompletionException ? each.getCause() : each)
+                        .orElse(null));
         row.reschedule(failed, failed.getTimeDone().plus(delay));
     }
 

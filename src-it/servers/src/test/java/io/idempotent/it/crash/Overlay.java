@@ -47,7 +47,7 @@ final class Overlay {
                 .as(ExplodedExporter.class)
                 .exportExploded(target.getParent().toFile(), SERVER_LIBRARIES);
         WebArchive war = ShrinkWrap.create(WebArchive.class)
-                .merge(TestArchives.read(sample), Filters.exclude("/WEB-INF/lib/(?!idempotent-|db-scheduler-).*"))
+                .merge(TestArchives.read(sample), Filters.exclude("/WEB-INF/lib/(?!idempotent-).*"))
                 .addPackages(false, StagedRedis.class.getPackage(), RemoteDesk.class.getPackage());
         return TestArchives.write(war, target);
     }

@@ -119,7 +119,11 @@ class OutboxIT {
 
     @Test
     void wildFlyOnMariaDb() {
-        play(inWar(new WildFlyServer("WildFly outbox", "wildfly"), Pool.of(TestDatabase.MARIADB, false, true)));
+        // Hibernate needs MariaDB's own driver.
+        Pool pool = new Pool("mariadb", TestDatabase.MARIADB.newUrl(), false, true);
+        ServerProcess server = new WildFlyServer("WildFly outbox", "wildfly");
+        play(inWar(server, pool));
+        assertThat(server.log()).as("the switch from JSON-B to Jackson").doesNotContain("WFLYRS0018");
     }
 
     @Test
