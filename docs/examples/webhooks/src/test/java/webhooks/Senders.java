@@ -170,7 +170,7 @@ final class Senders {
         return new Sender(
                 "S-2",
                 "5.00",
-                "scheduled_tasks",
+                "idempotency_outbox",
                 "202 ",
                 true,
                 List.of(gitHub("d-ping", "{\"zen\": \"Ping.\", \"hook_id\": 1}")),

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.idempotent.internal.server.payara.GlassFish;
 import io.idempotent.internal.support.settings.ServerLookup;
 
 /**
@@ -13,7 +14,7 @@ import io.idempotent.internal.support.settings.ServerLookup;
  * fields of the beans that they call. WildFly's managed executor is not enough, because it passes on the context of the
  * submitting thread, and the library's own threads have none. Thread-safe.
  *
- * <p>Products: WildFly 39. Tests: {@code NamingContextTest}, {@code ApplicationBeansIT}.
+ * <p>Products: WildFly 39, Payara 7.2026. Tests: {@code NamingContextTest}, {@code ApplicationBeansIT}, {@code OutboxIT}.
  */
 public final class NamingContext {
     /** Leaves the context of each thread as it is. */
@@ -38,9 +39,13 @@ public final class NamingContext {
                 .orElse(NONE);
     }
 
-    /** Captures the context on each server that has Jakarta Concurrency, for tasks that no managed executor runs. */
-    public static NamingContext captureOnAnyServer(ServerLookup server) {
+    /**
+     * Captures the context for the library's own threads, on each server where those are unmanaged. Payara and GlassFish
+     * must not get here: all threads in one captured context would share its transaction and its connections.
+     */
+    public static NamingContext captureForOwnThreads(ServerLookup server) {
         return server.jndi(Object.class, SERVICE)
+                .filter(_ -> !GlassFish.isGlassFishOrPayara(server))
                 .map(NamingContext::captureWith)
                 .orElse(NONE);
     }

@@ -70,7 +70,7 @@ final class RunningOutbox implements AddOn.Running {
         owners = host.application().map(name -> new MessageOwners(name, handlers.classes()));
         backlog = new Backlog(handlers.types().stream().map(MessageType::name).toList(), CLOCK);
         threads = DaemonThreads.of(host.server(), "outbox");
-        naming = NamingContext.captureOnAnyServer(host.server());
+        naming = NamingContext.captureForOwnThreads(host.server());
         host.background().repeatWhen(this::awaitsStart, "The start of the outbox", Duration.ofSeconds(1), this::start);
         host.background()
                 .repeatWhen(

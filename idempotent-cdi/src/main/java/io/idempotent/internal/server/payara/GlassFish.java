@@ -39,7 +39,7 @@ public final class GlassFish {
         return isGlassFishOrPayara(server) && !isPayara();
     }
 
-    private static boolean isGlassFishOrPayara(ServerLookup server) {
+    public static boolean isGlassFishOrPayara(ServerLookup server) {
         return server.jndi(ThreadFactory.class, "java:comp/DefaultManagedThreadFactory")
                 .filter(GlassFish::needsManagedThreads)
                 .isPresent();

@@ -157,6 +157,8 @@ class OutboxIT {
                 LIMIT, () -> shop.run("SELECT 1 FROM idempotency_outbox").isEmpty());
         assertThat(shop.journal("placed")).containsExactlyInAnyOrderElementsOf(orders);
         assertThat(shipping.journal("shipped")).containsExactlyInAnyOrderElementsOf(orders);
+        assertThat(shop.journal("acknowledged")).containsAll(orders);
+        assertThat(shop.journal("rolled back")).isEmpty();
         assertThat(shop.journal("sent")).as("a kill has repeated a delivery").hasSizeGreaterThan(orders.size());
     }
 

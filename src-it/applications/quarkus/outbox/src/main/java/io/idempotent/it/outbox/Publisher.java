@@ -8,6 +8,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.concurrent.CancellationException;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
@@ -42,7 +43,10 @@ public class Publisher implements OutboxHandler<Placed> {
             }
         }
         journal.add("sent", message.order());
-        Thread.sleep(PAUSE);
-        journal.add("acknowledged", message.order());
+        try {
+            journal.addAndRollBack(message.order(), PAUSE);
+        } catch (CancellationException intended) {
+            journal.add("acknowledged", message.order());
+        }
     }
 }
