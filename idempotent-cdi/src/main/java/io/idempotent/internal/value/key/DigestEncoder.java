@@ -214,12 +214,12 @@ public final class DigestEncoder {
 
     private DigestEncoder ascii(String text) {
         for (int from = 0; from < text.length(); from += CHUNK) {
-            // This charset copies the string's bytes without looking at them.
-            byte[] chunk =
-                    text.substring(from, Math.min(from + CHUNK, text.length())).getBytes(StandardCharsets.ISO_8859_1);
-            makeRoom(chunk.length);
-            System.arraycopy(chunk, 0, content, length, chunk.length);
-            length += chunk.length;
+            int count = Math.min(CHUNK, text.length() - from);
+            makeRoom(count);
+            for (int index = 0; index < count; index++) {
+                content[length + index] = (byte) text.charAt(from + index);
+            }
+            length += count;
         }
         return this;
     }
