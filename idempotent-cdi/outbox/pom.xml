@@ -104,7 +104,7 @@
                 <filter>
                   <artifact>com.github.kagkarlsson:db-scheduler</artifact>
                   <excludes>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/**</exclude>
                     <exclude>**/CronUtilsI18N*</exclude>
                   </excludes>
                 </filter>
