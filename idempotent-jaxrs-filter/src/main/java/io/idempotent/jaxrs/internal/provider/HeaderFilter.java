@@ -30,7 +30,6 @@ import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 
-
 /**
  * Proves that a response filter only sets headers, as for CORS, and so is repeatable without a declaration. Each of its
  * calls must be in a closed list, which reaches neither the entity nor a request property nor a bean. It may read only
