@@ -149,6 +149,8 @@ class IntervalJobsIT {
         Map<String, String> environment = new HashMap<>(settings);
         environment.put("IDEMPOTENT_SHUTDOWN_TIMEOUT", "PT1H");
         environment.put("IDEMPOTENT_LEASE", "PT9S");
+        // The test finds the records of requests by their keys.
+        environment.put("IDEMPOTENT_RECORDS_SHOW_KEYS", "true");
         try (ServerProcess second = servers.apply("second")) {
             HeldRequests terminated;
             try (ServerProcess first = servers.apply("first")) {
