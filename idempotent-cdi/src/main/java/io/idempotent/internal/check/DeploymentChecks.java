@@ -309,8 +309,7 @@ public class DeploymentChecks implements BuildCompatibleExtension {
         if (namesStore || !hasOnlyPool) {
             return given;
         }
-        return SettingsReader.read(
-                name -> name.equals("idempotent.datasource") ? Optional.of("default") : configuration.value(name));
+        return SettingsReader.readWithDatasource(configuration::value, "default");
     }
 
     private Set<Problem> findProblems(Set<String> idempotent, Messages messages) {

@@ -5,7 +5,6 @@ package io.idempotent.outbox.internal;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -97,8 +96,10 @@ final class Handlers {
 
     /** Returns the type under which a message is stored, or throws unless exactly one handler takes it. */
     MessageType typeOf(Object message) {
-        List<MessageType> matching = new ArrayList<>(types());
-        matching.removeIf(each -> !each.type().isInstance(message));
+        List<MessageType> matching = byName.values().stream()
+                .map(Handler::messages)
+                .filter(each -> each.type().isInstance(message))
+                .toList();
         if (matching.size() != 1) {
             throw noSingleHandler(message, matching.size());
         }

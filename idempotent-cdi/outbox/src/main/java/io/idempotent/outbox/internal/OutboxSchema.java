@@ -71,7 +71,6 @@ final class OutboxSchema {
             String script = names.render(readScript()).replace(TABLE, table).replace(";", "");
             database.inAutoCommit(session -> {
                 try (Statement statement = session.connection().createStatement()) {
-
                     return Schema.hasTable(database, session.connection(), names.prefixed(TABLE))
                             || statement.execute(script);
                 }
