@@ -10,7 +10,8 @@ async function pay(to, amount) {
   try {
     const response = await fetchOnce("api/transfers", request, { action: `pay ${to}` });
     if (!response.ok) return `Not confirmed (error ${response.status}).`;
-    return response.headers.has("Idempotent-Replayed") ? "Paid by your earlier click." : "Paid.";
+    const outcome = response.headers.has("Idempotent-Replayed") ? "Paid by your earlier click." : "Paid.";
+    return `${outcome} The account "${to}" has received ${amount}.`;
   } catch (error) {
     return error instanceof AlreadySubmitted ? error.message : "Not confirmed yet. It is safe to click again.";
   }
@@ -18,8 +19,10 @@ async function pay(to, amount) {
 
 for (const row of document.querySelectorAll("li")) {
   const output = row.querySelector("output");
+  const input = row.querySelector("input");
   row.querySelector("button").onclick = async () => {
+    if (!input.reportValidity()) return;
     output.value = "Sending";
-    output.value = await pay(row.id, row.querySelector("input").valueAsNumber);
+    output.value = await pay(row.id, input.valueAsNumber);
   };
 }

@@ -2,10 +2,13 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent;
 
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import jakarta.faces.component.UIComponent;
+import jakarta.faces.component.UIForm;
+import jakarta.faces.component.UIOutput;
 import jakarta.faces.component.UIViewRoot;
 import jakarta.faces.component.html.HtmlInputHidden;
 import jakarta.faces.context.FacesContext;
@@ -20,8 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param clientId identifies the field on its page, and differs between the rows of a table
  * @param postedValue what the request has posted for the field, even if Faces does not execute the field
  * @param hasOwnId whether the page gives the field an id. Otherwise Mojarra renders none, and Ajax cannot find it
+ * @param isInPostingForm whether a component of the field's own form has sent this request by Ajax
  */
-record FacesField(String viewId, String clientId, @Nullable String postedValue, boolean hasOwnId) {
+record FacesField(
+        String viewId, String clientId, @Nullable String postedValue, boolean hasOwnId, boolean isInPostingForm) {
     private static final boolean HAS_FACES = hasFaces();
 
     /** Returns the hidden field that Faces is processing on this thread, if there is one. */
@@ -41,6 +46,11 @@ record FacesField(String viewId, String clientId, @Nullable String postedValue, 
         }
     }
 
+    /** Lets the page load the script that ties its ids to the browser's history. */
+    void addScript() {
+        Api.addScript();
+    }
+
     private static boolean hasFaces() {
         try {
             Api.link();
@@ -52,6 +62,8 @@ record FacesField(String viewId, String clientId, @Nullable String postedValue, 
 
     /** No signature has a type of Faces, because containers inspect the methods of every class in the jar. */
     private static final class Api {
+        private static final String SCRIPT_ID = "idempotentFormScript";
+
         private Api() {}
 
         /** Fails without Faces, and also if a unit test has only the API's jar, which needs classes of Mojarra. */
@@ -70,7 +82,42 @@ record FacesField(String viewId, String clientId, @Nullable String postedValue, 
                     ? faces.getExternalContext().getRequestParameterMap().get(clientId)
                     : null;
             boolean hasOwnId = !field.getId().startsWith(UIViewRoot.UNIQUE_ID_PREFIX);
-            return new FacesField(faces.getViewRoot().getViewId(), clientId, posted, hasOwnId);
+            return new FacesField(faces.getViewRoot().getViewId(), clientId, posted, hasOwnId, isInPostingForm());
+        }
+
+        private static boolean isInPostingForm() {
+            FacesContext faces = FacesContext.getCurrentInstance();
+            UIComponent form = UIComponent.getCurrentComponent(faces);
+            while (form != null && !(form instanceof UIForm)) {
+                form = form.getParent();
+            }
+            String source = faces.getExternalContext().getRequestParameterMap().get("jakarta.faces.source");
+            return faces.isPostback()
+                    && form != null
+                    && source != null
+                    && source.startsWith(form.getClientId(faces) + findSeparator());
+        }
+
+        /**
+         * Faces renders the script at the end of a form, because the head may already be sent. An Ajax response gets none,
+         * because the script would take the redrawn page for one that is loading.
+         */
+        static void addScript() {
+            FacesContext faces = FacesContext.getCurrentInstance();
+            UIViewRoot view = faces.getViewRoot();
+            boolean hasScript = view.equals(faces.getAttributes().put(SCRIPT_ID, view));
+            if (hasScript || faces.getPartialViewContext().isAjaxRequest()) {
+                return;
+            }
+            UIOutput script = new UIOutput();
+            script.setId(SCRIPT_ID);
+            script.setTransient(true);
+            script.setRendererType("jakarta.faces.resource.Script");
+            script.getAttributes().putAll(Map.of("library", "idempotent", "name", "form.js"));
+            if (faces.isPostback()) {
+                script.getPassThroughAttributes().put("data-posted", "true");
+            }
+            view.addComponentResource(faces, script, "form");
         }
 
         static String findSeparator() {

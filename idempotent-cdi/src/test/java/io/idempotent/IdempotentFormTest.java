@@ -2,6 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.NullAndEmptySource;
@@ -19,6 +24,20 @@ class IdempotentFormTest {
 
         assertThat(form.getHiddenField()).isEqualTo(rendered).isNotEqualTo(new IdempotentForm().getHiddenField());
         assertThatIllegalStateException().isThrownBy(form::submittedId).withMessageContaining("h:inputHidden");
+    }
+
+    @Test
+    void newId_isAUuid_thatTheBrowsersScriptRecognizes() throws IOException {
+        try (InputStream script = getClass().getResourceAsStream("/META-INF/resources/idempotent/form.js")) {
+            String source = new String(script.readAllBytes(), StandardCharsets.UTF_8);
+            String anyId = source.replaceFirst("(?s).*ANY_ID = /(.*?)/;.*", "$1");
+            String placeholder = source.replaceFirst("(?s).*PLACEHOLDER = /(.*?)/;.*", "$1");
+
+            assertThat(form.getHiddenField()).containsPattern(anyId).doesNotContainPattern(placeholder);
+            assertThat(FormId.PLACEHOLDER.create()).containsPattern(anyId).containsPattern(placeholder);
+            assertThat(UUID.randomUUID().toString()).doesNotContainPattern(anyId);
+            assertThat(UUID.fromString(form.getHiddenField())).hasToString(form.getHiddenField());
+        }
     }
 
     @Test

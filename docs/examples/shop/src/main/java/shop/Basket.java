@@ -13,34 +13,33 @@ import jakarta.inject.Named;
 /**
  * The articles that a customer has chosen and not yet ordered, and the key of their order.
  *
- * <p>Synchronize every method that changes the basket. The recipe works with or without Ajax. The idempotent method
+ * <p>Synchronize every method that uses the basket. The recipe works with or without Ajax. The idempotent method
  * belongs to another bean, {@link Orders}, because a bean's call to its own method is not intercepted. That method
  * takes a snapshot's values instead of entities, throws if the snapshot is empty, and returns the snapshot in its
  * receipt.
  *
- * <p>Let the confirmation show what is still in the basket, as {@code placed.xhtml} does.
+ * <p>Let the confirmation show what is still in the basket, as {@code orders.xhtml} does.
  */
 @Named
 @SessionScoped
 public class Basket implements Serializable {
-    private static final long serialVersionUID = 2L;
+    private static final long serialVersionUID = 3L;
 
-    public record Snapshot(UUID id, Map<String, Integer> quantities) {}
+    public record Snapshot(String id, Map<String, Integer> quantities) {}
 
     private final TreeMap<String, Integer> quantities = new TreeMap<>();
-    private UUID id = UUID.randomUUID();
-    private UUID orderedId = id;
+    private String id = UUID.randomUUID().toString();
 
-    /** A resubmission finds the basket empty, and gets the key of the last order. */
-    public synchronized Snapshot takeSnapshot() {
-        return new Snapshot(quantities.isEmpty() ? orderedId : id, Map.copyOf(quantities));
+    /** An outdated page gets no articles. So it can get its receipt again, but orders nothing that it did not show. */
+    public synchronized Snapshot takeSnapshot(String shownId, String shownContents) {
+        boolean isCurrent = id.equals(shownId) && getContents().equals(shownContents);
+        return new Snapshot(shownId, isCurrent ? Map.copyOf(quantities) : Map.of());
     }
 
     /** Subtracts each order once. Whatever was added during the order stays, under a new key. */
     public synchronized void subtract(Snapshot ordered) {
         if (ordered.id().equals(id)) {
-            orderedId = id;
-            id = UUID.randomUUID();
+            id = UUID.randomUUID().toString();
             quantities.replaceAll(
                     (article, count) -> count - ordered.quantities().getOrDefault(article, 0));
             quantities.values().removeIf(count -> count <= 0);
@@ -51,7 +50,11 @@ public class Basket implements Serializable {
         quantities.merge(article, 1, Integer::sum);
     }
 
-    public synchronized Map<String, Integer> getQuantities() {
-        return new TreeMap<>(quantities);
+    public synchronized String getId() {
+        return id;
+    }
+
+    public synchronized String getContents() {
+        return Orders.describe(quantities);
     }
 }

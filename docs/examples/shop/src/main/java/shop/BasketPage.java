@@ -6,8 +6,6 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 
-import io.idempotent.OperationInProgressException;
-
 /** The bean of {@code basket.xhtml}. It is request-scoped, so that a second click cannot overwrite its inputs. */
 @Named
 @RequestScoped
@@ -16,22 +14,56 @@ public class BasketPage {
     Orders orders;
 
     @Inject
+    OrdersPage ordersPage;
+
+    @Inject
+    Customer customer;
+
+    @Inject
     Basket basket;
 
-    private String address;
+    private String shownId;
+    private String shownContents;
+    private String address = "";
     private String message;
 
     public String submit() {
         try {
-            Orders.Receipt receipt = orders.placeBasket(basket.takeSnapshot(), address);
+            Basket.Snapshot snapshot = basket.takeSnapshot(shownId, shownContents);
+            Orders.Receipt receipt = orders.placeBasket(snapshot, customer.getId(), address);
             basket.subtract(receipt.basket());
-            return "placed?faces-redirect=true&confirmation=" + receipt.order();
-        } catch (OperationInProgressException running) {
-            message = "Not confirmed yet. Submit this form again to get your confirmation.";
-        } catch (EmptyBasketException | OutOfStockException rejected) {
-            message = rejected.getMessage();
+            if (receipt.isFor(shownContents, address)) {
+                return ordersPage.confirm(receipt.order());
+            }
+            message = "That basket was already ordered, with other articles or another address. Order "
+                    + receipt.order() + " stands unchanged.";
+        } catch (RuntimeException failure) {
+            message = Messages.describe(failure);
         }
         return null;
+    }
+
+    /** Redirects, so that a reload does not add the article again. */
+    public String add(String article) {
+        basket.add(article);
+        return "basket?faces-redirect=true";
+    }
+
+    /** The page renders the current basket into its hidden fields, and posts back what it has shown. */
+    public String getBasketId() {
+        return basket.getId();
+    }
+
+    public void setBasketId(String shownId) {
+        this.shownId = shownId;
+    }
+
+    public String getContents() {
+        return basket.getContents();
+    }
+
+    public void setContents(String shownContents) {
+        this.shownContents = shownContents;
     }
 
     public String getAddress() {
@@ -39,7 +71,7 @@ public class BasketPage {
     }
 
     public void setAddress(String address) {
-        this.address = address;
+        this.address = address.strip();
     }
 
     public String getMessage() {

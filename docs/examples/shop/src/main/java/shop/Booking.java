@@ -21,16 +21,10 @@ public class Booking {
     @Column(precision = 19, scale = 4)
     BigDecimal amount;
 
-    String address;
-
     protected Booking() {}
 
     Booking(String orderNo, BigDecimal amount) {
         this.orderNo = orderNo;
         this.amount = amount;
-    }
-
-    void setAddress(String address) {
-        this.address = address;
     }
 }

@@ -2,15 +2,12 @@
 // Copyright the Idempotent for Jakarta EE authors
 package shop;
 
-import java.math.BigDecimal;
-
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 
 import io.idempotent.IdempotentForm;
 import io.idempotent.KeyReusedException;
-import io.idempotent.OperationInProgressException;
 
 /** The bean of the Faces forms that have no basket. */
 @Named
@@ -20,63 +17,56 @@ public class Checkout {
     Orders orders;
 
     @Inject
+    OrdersPage ordersPage;
+
+    @Inject
+    Customer customer;
+
+    @Inject
     IdempotentForm form;
 
     private String article;
-    private BigDecimal amount;
+    private String amount;
     private String message;
+    private Long placed;
 
     public String submit() {
-        try {
-            long order = orders.place(form.submittedId(), new Orders.Form(article, amount));
-            return "placed?faces-redirect=true&confirmation=" + order;
-        } catch (KeyReusedException changed) {
-            form.renew();
-            article = null; // Otherwise a double click would skip this message.
-            message = "This form was already submitted with other values. Fill it in again to place a second order.";
-        } catch (OperationInProgressException running) {
-            message = "Not confirmed yet. Submit this form again to get your confirmation.";
-        } catch (OutOfStockException rejected) {
-            message = rejected.getMessage();
-        }
-        return null;
+        place();
+        return placed == null ? null : ordersPage.confirm(placed);
     }
 
     public void submitAndStay() {
-        try {
-            message = "Ordered: " + orders.place(form.submittedId(), new Orders.Form(article, amount));
-            form.renew();
-            article = null; // This input is required, so the second half of a double click is invalid.
-        } catch (KeyReusedException changed) {
-            form.renew();
-            article = null;
-            message = "This form was already submitted with other values. Fill it in again to place a second order.";
-        } catch (OperationInProgressException running) {
-            message = "Not confirmed yet. Submit this form again to get your confirmation.";
-        } catch (OutOfStockException rejected) {
-            message = rejected.getMessage();
+        place();
+        if (placed != null) {
+            beginNewOrder();
         }
+    }
+
+    private void place() {
+        try {
+            placed = orders.place(form.submittedId(), OrderForm.parse(customer.getId(), article, amount));
+        } catch (RuntimeException failure) {
+            message = Messages.describe(failure);
+            if (failure instanceof KeyReusedException) {
+                beginNewOrder();
+            }
+        }
+    }
+
+    /** The inputs are required, so the second half of a double click cannot order with the new id. */
+    private void beginNewOrder() {
+        form.renew();
+        article = null;
+        amount = null;
     }
 
     public String submitRow(String row) {
         try {
-            return "placed?faces-redirect=true&confirmation=" + orders.placeRow(form.submittedId(), row);
-        } catch (OperationInProgressException running) {
-            message = "Not confirmed yet. Click again to get your confirmation.";
+            return ordersPage.confirm(orders.placeRow(form.submittedId(), row, customer.getId()));
+        } catch (RuntimeException failure) {
+            message = Messages.describe(failure);
             return null;
         }
-    }
-
-    public String submitQuickOrder() {
-        try {
-            return "placed?faces-redirect=true&confirmation="
-                    + orders.placeQuickOrder(new Orders.Form(article, amount));
-        } catch (OperationInProgressException running) {
-            message = "Not confirmed yet. Check your orders before you submit this form again.";
-        } catch (OutOfStockException rejected) {
-            message = rejected.getMessage();
-        }
-        return null;
     }
 
     public String getArticle() {
@@ -87,15 +77,19 @@ public class Checkout {
         this.article = article;
     }
 
-    public BigDecimal getAmount() {
+    public String getAmount() {
         return amount;
     }
 
-    public void setAmount(BigDecimal amount) {
+    public void setAmount(String amount) {
         this.amount = amount;
     }
 
     public String getMessage() {
         return message;
+    }
+
+    public Long getPlaced() {
+        return placed;
     }
 }

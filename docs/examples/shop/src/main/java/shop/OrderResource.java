@@ -2,8 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package shop;
 
-import java.math.BigDecimal;
-
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
@@ -23,14 +21,19 @@ public class OrderResource {
     @Inject
     Orders orders;
 
+    @Inject
+    Customer customer;
+
     @POST
-    @Produces("text/plain")
+    @Produces("text/plain; charset=UTF-8")
     @Transactional
     @Idempotent(name = "place-order", type = KeyType.TOKEN)
-    public Response order(@FormParam("article") String article, @FormParam("amount") BigDecimal amount) {
+    public Response order(@FormParam("article") String article, @FormParam("amount") String amount) {
         try {
-            return Response.ok("Ordered: " + orders.book(new Orders.Form(article, amount)))
-                    .build();
+            CustomerOrder order = orders.book(OrderForm.parse(customer.getId(), article, amount));
+            return Response.ok(order.getConfirmation()).build();
+        } catch (InvalidOrderException invalid) {
+            return Response.status(400).entity(invalid.getMessage()).build();
         } catch (OutOfStockException rejected) {
             return Response.status(409).entity(rejected.getMessage()).build();
         }

@@ -3,7 +3,7 @@
 package shop;
 
 import java.io.IOException;
-import java.math.BigDecimal;
+import java.util.Objects;
 
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
@@ -15,51 +15,82 @@ import io.idempotent.IdempotentForm;
 import io.idempotent.KeyReusedException;
 import io.idempotent.OperationInProgressException;
 
-/** The order form as a plain servlet. */
+/** The order form as a plain servlet. {@code web.xml} makes UTF-8 the charset of its requests. */
 @WebServlet("/order")
 public class OrderServlet extends HttpServlet {
+    private static final String PAGE = """
+            <!DOCTYPE html>
+            <html lang="en">
+            <meta charset="utf-8">
+            <meta name="viewport" content="width=device-width, initial-scale=1">
+            <title>Order with a servlet</title>
+            <link rel="stylesheet" href="shop.css">
+            <nav><a href="index.html">Shop</a> <a href="orders.xhtml">Your orders</a></nav>
+            <h1>Order with a servlet</h1>
+            <form method="post" action="order?submit" autocomplete="off">
+              <input type="hidden" name="formId" value="%s">
+              <label>Article <input name="article" value="%s" maxlength="60" required></label>
+              <label>Amount <input name="amount" value="%s" type="number" min="1" required></label>
+              <button>Order</button>
+              <p class="problem" role="alert">%s</p>
+            </form>
+            <script src="idempotent/form.js"></script>
+            """;
+
     @Inject
     Orders orders;
+
+    @Inject
+    OrdersPage ordersPage;
+
+    @Inject
+    Customer customer;
 
     @Inject
     IdempotentForm form;
 
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        showForm(response, 200, "");
+        showForm(response, "", "", "");
     }
 
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException {
         form.setHiddenField(request.getParameter("formId"));
+        String article = request.getParameter("article");
+        String amount = request.getParameter("amount");
         try {
-            var values =
-                    new Orders.Form(request.getParameter("article"), new BigDecimal(request.getParameter("amount")));
-            response.sendRedirect("placed.xhtml?confirmation=" + orders.place(form.submittedId(), values));
-        } catch (NumberFormatException invalid) {
-            showForm(response, 400, "The amount must be a number.");
-        } catch (OutOfStockException rejected) {
-            showForm(response, 409, rejected.getMessage());
+            long order = orders.place(form.submittedId(), OrderForm.parse(customer.getId(), article, amount));
+            response.sendRedirect(ordersPage.locate(order));
         } catch (KeyReusedException changed) {
             form.renew();
-            showForm(
-                    response,
-                    422,
-                    "That form was already submitted with other values. This one places a second order.");
-        } catch (OperationInProgressException running) {
-            response.sendError(409, "Not confirmed yet. Reload this page to get your confirmation.");
+            response.setStatus(422);
+            showForm(response, "", "", Messages.describe(changed));
+        } catch (RuntimeException failure) {
+            response.setStatus(statusOf(failure));
+            showForm(response, article, amount, Messages.describe(failure));
         }
     }
 
-    /** A POST to the form's own URL would remove it from the browser's cache, and Back would then load a new id. */
-    private void showForm(HttpServletResponse response, int status, String message) throws IOException {
-        response.setStatus(status);
-        response.setContentType("text/html");
-        response.getWriter().printf("""
-                <form method="post" action="order?submit" autocomplete="off">
-                  <input type="hidden" name="formId" value="%s">
-                  <input name="article" required> <input name="amount" required> <input type="submit" value="Order">
-                  <p>%s</p>
-                </form>""", form.getHiddenField(), message);
+    private static int statusOf(RuntimeException failure) {
+        return switch (failure) {
+            case InvalidOrderException _ -> 400;
+            case OutOfStockException _, OperationInProgressException _ -> 409;
+            default -> 500;
+        };
+    }
+
+    private void showForm(HttpServletResponse response, String article, String amount, String message)
+            throws IOException {
+        response.setContentType("text/html; charset=UTF-8");
+        response.getWriter()
+                .print(PAGE.formatted(form.getHiddenField(), escape(article), escape(amount), escape(message)));
+    }
+
+    private static String escape(String text) {
+        return Objects.toString(text, "")
+                .replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace("\"", "&quot;");
     }
 }

@@ -2,10 +2,15 @@
 // Copyright the Idempotent for Jakarta EE authors
 package shop;
 
+import jakarta.enterprise.event.Event;
 import java.math.BigDecimal;
-import java.util.TreeSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
@@ -16,14 +21,22 @@ import io.idempotent.WhenInProgress;
 /** Places the orders of the forms. Each result has the order's id. */
 @ApplicationScoped
 public class Orders {
-    private static final BigDecimal STOCK = BigDecimal.valueOf(100);
+    private static final int STOCK = 100;
 
-    public record Form(String article, BigDecimal amount) {}
-
-    public record Receipt(long order, Basket.Snapshot basket) {}
+    public record Receipt(long order, Basket.Snapshot basket, String address) {
+        boolean isFor(String contents, String address) {
+            return describe(basket.quantities()).equals(contents) && this.address.equals(address);
+        }
+    }
 
     @PersistenceContext
     EntityManager entities;
+
+    @Inject
+    Ledger ledger;
+
+    @Inject
+    Event<CustomerOrder> placed;
 
     /** The key is the id of a form that the server has rendered. */
     @Transactional
@@ -33,8 +46,8 @@ public class Orders {
             payload = "#{form}",
             whenInProgress = WhenInProgress.WAIT,
             waitLimit = "20s")
-    public long place(String formId, Form form) {
-        return book(form);
+    public long place(String formId, OrderForm form) {
+        return book(form).getId();
     }
 
     /** The article is a part of the key, so that the rows of a list can share a form. */
@@ -42,10 +55,11 @@ public class Orders {
     @Idempotent(
             name = "order-row",
             key = {"#{formId}", "#{article}"},
+            payload = {},
             whenInProgress = WhenInProgress.WAIT,
             waitLimit = "20s")
-    public long placeRow(String formId, String article) {
-        return book(new Form(article, BigDecimal.ONE));
+    public long placeRow(String formId, String article, String customer) {
+        return book(new OrderForm(customer, article, 1)).getId();
     }
 
     /** There is no payload, because every resubmission needs the receipt, even with an empty or changed basket. */
@@ -56,38 +70,46 @@ public class Orders {
             payload = {},
             whenInProgress = WhenInProgress.WAIT,
             waitLimit = "20s")
-    public Receipt placeBasket(Basket.Snapshot basket, String address) {
+    public Receipt placeBasket(Basket.Snapshot basket, String customer, String address) {
         if (basket.quantities().isEmpty()) {
-            throw new EmptyBasketException();
+            throw new InvalidOrderException("Your basket is empty, or has changed. Check it, and your orders.");
         }
-        String articles = String.join(", ", new TreeSet<>(basket.quantities().keySet()));
-        int total = basket.quantities().values().stream().reduce(0, Integer::sum);
-        long order = book(new Form(articles, BigDecimal.valueOf(total)));
-        entities.find(Booking.class, order).setAddress(address);
-        return new Receipt(order, basket);
-    }
-
-    /** The key is the customer and the form's content, for five seconds. */
-    @Transactional
-    @Idempotent(
-            name = "quick-order",
-            key = "#{content(form)}",
-            includePrincipal = true,
-            retention = "5s",
-            whenInProgress = WhenInProgress.WAIT,
-            waitLimit = "20s")
-    public long placeQuickOrder(Form form) {
-        return book(form);
+        if (address.isBlank() || address.length() > 200) {
+            throw new InvalidOrderException("Enter an address of up to 200 characters.");
+        }
+        return new Receipt(book(customer, basket.quantities(), address).getId(), basket, address);
     }
 
     /** Writes the order in the caller's transaction. */
-    public long book(Form form) {
-        if (form.amount().compareTo(STOCK) > 0) {
+    public CustomerOrder book(OrderForm form) {
+        return book(form.customer(), Map.of(form.article(), form.amount()), null);
+    }
+
+    private CustomerOrder book(String customer, Map<String, Integer> quantities, String address) {
+        if (quantities.values().stream().anyMatch(amount -> amount > STOCK)) {
             throw new OutOfStockException();
         }
-        Booking booking = new Booking(form.article(), form.amount());
-        entities.persist(booking);
+        quantities.forEach((article, amount) -> ledger.add(article, BigDecimal.valueOf(amount)));
+        CustomerOrder order = new CustomerOrder(customer, describe(quantities), address);
+        entities.persist(order);
         entities.flush(); // A generated id may not exist before the flush.
-        return booking.id;
+        placed.fire(order);
+        return order;
+    }
+
+    static String describe(Map<String, Integer> quantities) {
+        return new TreeMap<>(quantities)
+                .entrySet().stream()
+                        .map(line -> line.getValue() + " × " + line.getKey())
+                        .collect(Collectors.joining(", "));
+    }
+
+    /** Returns the customer's orders, the newest first. */
+    public List<CustomerOrder> findOf(String customer) {
+        return entities.createQuery(
+                        "SELECT o FROM CustomerOrder o WHERE o.customer = :customer ORDER BY o.placedAt DESC",
+                        CustomerOrder.class)
+                .setParameter("customer", customer)
+                .getResultList();
     }
 }

@@ -8,6 +8,10 @@ import java.net.URI;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Positive;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -21,7 +25,8 @@ import io.idempotent.KeyType;
 @Path("transfers")
 @RequestScoped
 public class TransferResource {
-    public record Transfer(String to, BigDecimal amount) {}
+    public record Transfer(
+            @NotBlank String to, @NotNull @Positive BigDecimal amount) {}
 
     @Inject
     Ledger ledger;
@@ -31,7 +36,7 @@ public class TransferResource {
     @Produces("application/json")
     @Transactional
     @Idempotent(name = "transfer", type = KeyType.HEADER)
-    public Response transfer(Transfer transfer) {
+    public Response transfer(@NotNull @Valid Transfer transfer) {
         ledger.add(transfer.to(), transfer.amount());
         return Response.created(URI.create("transfers/" + transfer.to()))
                 .entity(transfer)

@@ -5,14 +5,19 @@
     <param-name>resteasy.preferJacksonOverJsonB</param-name>
     <param-value>false</param-value>
   </context-param>
+  <request-character-encoding>UTF-8</request-character-encoding>
   <error-page>
     <exception-type>jakarta.faces.application.ViewExpiredException</exception-type>
     <location>/expired.html</location>
   </error-page>
+  <!-- The server's own error page can show a stack trace. -->
+  <error-page>
+    <error-code>500</error-code>
+    <location>/error.html</location>
+  </error-page>
   <security-constraint>
     <web-resource-collection>
       <web-resource-name>Pages for customers</web-resource-name>
-      <url-pattern>/quick-order.xhtml</url-pattern>
       <url-pattern>/transfers.html</url-pattern>
     </web-resource-collection>
     <auth-constraint>

@@ -2,9 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package shop;
 
-import java.math.BigDecimal;
-import java.util.Map;
-
 import jakarta.inject.Inject;
 
 import io.idempotent.KeyReusedException;
@@ -29,52 +26,55 @@ class OrdersTest {
 
     @Test
     void orderAndKey_commitTogether() throws Exception {
-        Deliveries.crashBeforeCommit(() -> orders.place("form-1", new Orders.Form("tea", BigDecimal.TEN)));
+        Deliveries.crashBeforeCommit(() -> orders.place("form-1", new OrderForm("ann", "tea", 10)));
         assertEquals(0, ledger.rows("tea"));
 
-        Deliveries.assertOnce(
-                () -> orders.place("form-1", new Orders.Form("tea", BigDecimal.TEN)), () -> ledger.rows("tea"));
+        Deliveries.assertOnce(() -> orders.place("form-1", new OrderForm("ann", "tea", 10)), () -> ledger.rows("tea"));
     }
 
     @Test
     void basket_isOrderedOnce_andAnEqualBasketIsAnotherOrder() {
-        assertThrows(EmptyBasketException.class, this::orderBasket);
         basket.add("tea");
-        long first = orderBasket();
-        assertEquals(first, orderBasket());
+        String page = basket.getId();
+        long first = orderBasket(page, "1 × tea");
+        assertEquals(first, orderBasket(page, "1 × tea"));
+        assertThrows(InvalidOrderException.class, () -> orderBasket(basket.getId(), basket.getContents()));
         assertEquals(1, ledger.rows("tea"));
 
         basket.add("tea");
-        orderBasket();
+        assertEquals(first, orderBasket(page, "1 × tea"));
+        orderBasket(basket.getId(), basket.getContents());
         assertEquals(2, ledger.rows("tea"));
     }
 
     @Test
     void articlesThatAreAddedDuringAnOrder_stayInTheBasket() {
         basket.add("tea");
-        Orders.Receipt slowClick = orders.placeBasket(basket.takeSnapshot(), "home");
+        String page = basket.getId();
+        Orders.Receipt slowClick = orders.placeBasket(basket.takeSnapshot(page, "1 × tea"), "ann", "home");
         basket.add("tea");
         basket.add("milk");
 
-        assertEquals(slowClick.order(), orderBasket());
+        assertEquals(slowClick.order(), orderBasket(page, "1 × tea"));
         basket.subtract(slowClick.basket());
-        assertEquals(Map.of("tea", 1, "milk", 1), basket.getQuantities());
+        assertEquals("1 × milk, 1 × tea", basket.getContents());
 
-        orderBasket();
-        assertEquals(1, ledger.rows("milk, tea"));
+        orderBasket(basket.getId(), basket.getContents());
+        assertEquals(1, ledger.rows("milk"));
+        assertEquals(2, ledger.rows("tea"));
     }
 
-    private long orderBasket() {
-        Orders.Receipt receipt = orders.placeBasket(basket.takeSnapshot(), "home");
+    private long orderBasket(String shownId, String shownContents) {
+        Orders.Receipt receipt = orders.placeBasket(basket.takeSnapshot(shownId, shownContents), "ann", "home");
         basket.subtract(receipt.basket());
         return receipt.order();
     }
 
     @Test
     void sameFormWithAnotherAmount_isRejected() {
-        orders.place("form-1", new Orders.Form("tea", BigDecimal.ONE));
+        orders.place("form-1", new OrderForm("ann", "tea", 1));
 
-        assertThrows(KeyReusedException.class, () -> orders.place("form-1", new Orders.Form("tea", BigDecimal.TEN)));
+        assertThrows(KeyReusedException.class, () -> orders.place("form-1", new OrderForm("ann", "tea", 10)));
         assertEquals(1, ledger.rows("tea"));
     }
 }

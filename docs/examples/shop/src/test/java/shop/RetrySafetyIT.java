@@ -3,7 +3,6 @@
 package shop;
 
 import java.io.File;
-import java.math.BigDecimal;
 import java.net.URL;
 import java.util.Set;
 import java.util.UUID;
@@ -52,7 +51,7 @@ class RetrySafetyIT {
 
     @Test
     void form_isSafeToRetry() throws Exception {
-        Orders.Form form = new Orders.Form("tea", BigDecimal.TEN);
+        OrderForm form = new OrderForm("ann", "tea", 10);
         Retries.assertSafe(TABLES_OF_JOBS, () -> orders.place("form-1", form), () -> ledger.rows("tea"));
     }
 

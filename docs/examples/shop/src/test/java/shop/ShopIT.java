@@ -22,6 +22,7 @@ import static org.awaitility.Awaitility.await;
 
 class ShopIT extends AbstractShopIT {
     private static final String FORM = "application/x-www-form-urlencoded";
+    private static final String CUSTOMER = "customer=" + UUID.randomUUID();
 
     @BeforeAll
     static void start() throws Exception {
@@ -147,19 +148,24 @@ class ShopIT extends AbstractShopIT {
     @Test
     void resubmittedForm_getsTheFirstConfirmation() {
         String fields = "article=tea&formId=" + formId("order") + "&amount=";
-        var first = server.send(server.post("order", FORM, fields + 5));
-        var second = server.send(server.post("order", FORM, fields + 5));
+        var first = server.send(server.post("order", FORM, fields + 5).header("Cookie", CUSTOMER));
+        var second = server.send(server.post("order", FORM, fields + 5).header("Cookie", CUSTOMER));
 
-        assertThat(second.headers().firstValue("Location"))
-                .isPresent()
-                .isEqualTo(first.headers().firstValue("Location"));
-        assertThat(status(server.post("order", FORM, fields + 6))).isEqualTo(422);
+        String confirmation = first.headers().firstValue("Location").orElseThrow();
+        assertThat(confirmation).contains("replay=false");
+        assertThat(second.headers().firstValue("Location")).hasValue(confirmation.replace("=false", "=true"));
+        assertThat(status(server.post("order", FORM, fields + 6).header("Cookie", CUSTOMER)))
+                .isEqualTo(422);
         assertThat(rows("tea")).isOne();
     }
 
     @Test
-    void quickOrder_needsAUser() {
-        assertThat(status(server.request("quick-order.xhtml"))).isEqualTo(401);
+    void transferWithoutAPositiveAmount_isRejected() {
+        assertThat(status(transfer("ida", -5).header(KEY, "negative"))).isEqualTo(400);
+        assertThat(status(
+                        server.post("api/transfers", JSON, "{\"to\": \"ida\"}").header(KEY, "empty")))
+                .isEqualTo(400);
+        assertThat(rows("ida")).isZero();
     }
 
     @Test

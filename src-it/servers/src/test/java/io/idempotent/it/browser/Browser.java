@@ -67,18 +67,18 @@ public final class Browser implements ScriptedPage {
         send("Emulation.setFocusEmulationEnabled", Map.of("enabled", true));
     }
 
-    /** Opens another tab, which shares the cookies and the cache. Closing it leaves the browser running. */
+    @Override
     public Browser newTab() {
         String id = send("Target.createTarget", Map.of("url", "about:blank")).getString("targetId");
         return new Browser(address.resolve(id), () -> send("Target.closeTarget", Map.of("targetId", id)));
     }
 
     /** Starts it for a test, which is skipped where there is none, and says so. */
-    public static Browser start(TestInfo test) {
+    public static Browser start(TestInfo test, String... options) {
         assumeTrue(program().isPresent(), MISSING);
         Path directory = EmptyDirectory.at(
                 Path.of("target/browser", test.getTestClass().orElseThrow().getSimpleName()));
-        Browser browser = start(program().orElseThrow(), directory.toAbsolutePath());
+        Browser browser = start(program().orElseThrow(), directory.toAbsolutePath(), List.of(options));
         browser.look(1200, 800, "light");
         return browser;
     }
@@ -95,7 +95,7 @@ public final class Browser implements ScriptedPage {
     }
 
     /** With a profile of its own in an empty directory. */
-    private static Browser start(Path program, Path directory) {
+    private static Browser start(Path program, Path directory, List<String> options) {
         ProcessBuilder command = new ProcessBuilder(
                 program.toString(),
                 "--headless",
@@ -112,6 +112,7 @@ public final class Browser implements ScriptedPage {
                 "--remote-debugging-port=0",
                 "--user-data-dir=" + directory.resolve("profile"),
                 "about:blank");
+        command.command().addAll(options);
         if ("root".equals(System.getProperty("user.name"))) {
             // Chromium refuses to run as root with its sandbox; it sees pages of this machine alone.
             command.command().add("--no-sandbox");

@@ -12,6 +12,9 @@ public interface ScriptedPage extends AutoCloseable {
     /** Runs a script, and awaits its value. Returns that value if it is a string, and otherwise an empty string. */
     String text(String script);
 
+    /** Opens another tab, which shares the cookies and the cache. Closing it leaves the browser running. */
+    ScriptedPage newTab();
+
     @Override
     void close();
 }

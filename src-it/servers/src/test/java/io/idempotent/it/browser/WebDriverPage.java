@@ -13,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -48,12 +49,14 @@ public final class WebDriverPage implements ScriptedPage {
     private final ChildProcess driver;
     private final String session;
 
-    public static WebDriverPage inFirefox() {
+    public static ScriptedPage inFirefox(Map<String, Object> preferences) {
         Programs.assumeInstalled("firefox", "geckodriver");
+        Map<String, Object> all = new HashMap<>(OFFLINE_FIREFOX);
+        all.putAll(preferences);
         return new WebDriverPage(
                 "firefox",
                 new ProcessBuilder("geckodriver", "--websocket-port=0"),
-                Map.of("moz:firefoxOptions", Map.of("args", List.of("-headless"), "prefs", OFFLINE_FIREFOX)));
+                Map.of("moz:firefoxOptions", Map.of("args", List.of("-headless"), "prefs", all)));
     }
 
     /** WebKitGTK has the engine of Safari. It needs a display. */
@@ -100,6 +103,48 @@ public final class WebDriverPage implements ScriptedPage {
                   .then((value) => typeof value === "string" ? value : "")""";
         JsonValue value = post(session + "/execute/sync", Map.of("script", evaluation, "args", List.of(script)));
         return ((JsonString) value).getString();
+    }
+
+    /** The driver has one current tab, so each command of the new tab first switches to it. */
+    @Override
+    public ScriptedPage newTab() {
+        String handle = post(session + "/window/new", Map.of("type", "window"))
+                .asJsonObject()
+                .getString("handle");
+        return new Tab(handle);
+    }
+
+    private final class Tab implements ScriptedPage {
+        private final String handle;
+
+        Tab(String handle) {
+            this.handle = handle;
+        }
+
+        private WebDriverPage select() {
+            post(session + "/window", Map.of("handle", handle));
+            return WebDriverPage.this;
+        }
+
+        @Override
+        public void load(URI address) {
+            select().load(address);
+        }
+
+        @Override
+        public String text(String script) {
+            return select().text(script);
+        }
+
+        @Override
+        public ScriptedPage newTab() {
+            return select().newTab();
+        }
+
+        @Override
+        public void close() {
+            select().send(request(session + "/window").DELETE());
+        }
     }
 
     @Override

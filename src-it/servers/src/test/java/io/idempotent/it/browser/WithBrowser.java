@@ -47,7 +47,7 @@ public abstract class WithBrowser {
         checkBothWidths(browser, name);
     }
 
-    protected static void checkBothWidths(Browser tab, String name) {
+    public static void checkBothWidths(Browser tab, String name) {
         for (int width : List.of(320, 1200)) {
             tab.look(width, 800, "light");
             tab.value("document.activeElement.scrollIntoView({ block: 'center' })");

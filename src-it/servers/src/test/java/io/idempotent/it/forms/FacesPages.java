@@ -16,12 +16,11 @@ final class FacesPages {
     static final String WIZARD = "wizard.xhtml";
     static final String BEFORE_ROWS = "before-rows.xhtml";
 
-    private static final String HEAD = """
-            <!DOCTYPE html>
-            <html xmlns="http://www.w3.org/1999/xhtml" xmlns:h="jakarta.faces.html" xmlns:f="jakarta.faces.core"
-                xmlns:pt="jakarta.faces.passthrough" xmlns:ui="jakarta.faces.facelets" xmlns:p="primefaces">
-            <h:head/>
-            <h:body>""";
+    private static final String ROOT = """
+            <ui:composition template="/WEB-INF/layout.xhtml" xmlns="http://www.w3.org/1999/xhtml"
+                xmlns:h="jakarta.faces.html" xmlns:f="jakarta.faces.core" xmlns:pt="jakarta.faces.passthrough"
+                xmlns:ui="jakarta.faces.facelets" xmlns:p="primefaces">""";
+    private static final String FORMS = "(?s)(<ui:repeat[^>]*>)?<h:form.*</h:form>(</ui:repeat>)?";
     private static final String SUBMIT = "(?s)<h:commandButton (id=\"submit\"[^>/]*)(/>|>.*?</h:commandButton>)";
     private static final String AJAX_SUBMIT =
             "<h:commandButton $1><f:ajax execute='@form' render='@form'/></h:commandButton>";
@@ -29,11 +28,11 @@ final class FacesPages {
     private static final String PRIME_SUBMIT =
             "<p:commandButton $1 process='@form' update='%s' disableOnAjax='false'/>";
 
-    /** Mojarra 4.1 posts only the fields that a request executes. */
-    private static final String AJAX_REDRAW =
-            "<h:commandButton id='redraw'><f:ajax execute='@this formId' render='@form'/></h:commandButton>";
+    /** Neither button posts the hidden field, because Mojarra 4.1 posts only the fields that a request executes. */
+    private static final String AJAX_REDRAW = "<h:commandButton id='redraw'><f:ajax render='@form'/></h:commandButton>";
 
-    private static final String PRIME_REDRAW = "<p:commandButton id='redraw' process='@this' update='@form'/>";
+    private static final String PRIME_REDRAW =
+            "<p:commandButton id='redraw' process='@this' partialSubmit='true' update='@form'/>";
     private static final String OTHER_FORM =
             "<h:form><h:commandButton id='other'><f:ajax render=':page'/></h:commandButton></h:form>";
 
@@ -48,11 +47,11 @@ final class FacesPages {
         add(war, Form.AJAX.path, replace(checkout, SUBMIT, AJAX_SUBMIT));
         add(war, Form.AJAX_THAT_STAYS.path, staying);
         add(war, Form.PRIMEFACES.path, usePrimeFaces(checkout, "@form"));
-        add(war, Form.PRIMEFACES_THAT_STAYS.path, usePrimeFaces(staying, "@form :message"));
+        add(war, Form.PRIMEFACES_THAT_STAYS.path, usePrimeFaces(staying, "@form :confirmation"));
         add(war, Form.BUTTON_IN_EACH_ROW.path, read("articles.xhtml"));
         add(war, Form.FORM_IN_EACH_ROW.path, rows);
         add(war, Form.BASKET_WITH_PRIMEFACES.path, usePrimeFaces(read("basket.xhtml"), "@form"));
-        add(war, WITHOUT_UPDATE, usePrimeFaces(staying, ":message"));
+        add(war, WITHOUT_UPDATE, usePrimeFaces(staying, ":confirmation"));
         add(war, BEFORE_ROWS, replace(checkout, "#\\{checkout.submit}", Form.FORM_IN_EACH_ROW.path));
         add(war, WIZARD, replace(replace(checkout, "#\\{checkout.submit}", "checkout"), "id=\"order\"", "id='step'"));
     }
@@ -63,9 +62,9 @@ final class FacesPages {
 
     private static void add(WebArchive war, String path, String source) {
         String redraw = source.contains("<p:") ? PRIME_REDRAW : AJAX_REDRAW;
-        String page = replace(source, "</h:form>", redraw + "$0");
-        page = replace(page, "(?s).*<h:body>", HEAD + "<h:panelGroup id='page' layout='block'>");
-        page = replace(page, "</h:body>", "</h:panelGroup>" + OTHER_FORM + "$0");
+        String page = replace(source, "(?s)(.*)</h:form>", "$1" + redraw + "</h:form>");
+        page = replace(page, "<ui:composition[^>]*>", ROOT);
+        page = replace(page, FORMS, "<h:panelGroup id='page' layout='block'>$0</h:panelGroup>" + OTHER_FORM);
         war.addAsWebResource(new StringAsset(page.replaceFirst("\\w+\\.xhtml\\?submit", path + "?submit")), path);
     }
 

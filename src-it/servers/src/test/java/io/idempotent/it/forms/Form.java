@@ -7,7 +7,6 @@ enum Form {
     TOKEN_PAGE("order.html", Key.TOKEN),
     SERVLET_WITH_ID("order", Key.ID),
     FACES_WITH_ID("checkout.xhtml", Key.ID),
-    FACES_WITH_CONTENT_KEY("quick-order.xhtml", Key.CONTENT),
     AJAX("ajax.xhtml", Key.ID_WITH_AJAX),
     AJAX_THAT_STAYS("ajax-stays.xhtml", Key.ID_WITH_AJAX),
     PRIMEFACES("prime.xhtml", Key.ID_WITH_AJAX),
@@ -22,8 +21,7 @@ enum Form {
         BASKET,
         TOKEN,
         ID,
-        ID_WITH_AJAX,
-        CONTENT
+        ID_WITH_AJAX
     }
 
     final String path;
@@ -62,7 +60,7 @@ enum Form {
 
     /** Returns whether an unconfirmed or old form would send another article under the same key. */
     boolean hasOneKeyForAllArticles() {
-        return key != Key.BASKET && key != Key.CONTENT && !hasRows();
+        return key != Key.BASKET && !hasRows();
     }
 
     boolean isFaces() {

@@ -4,11 +4,13 @@ package io.idempotent.it.forms;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.idempotent.it.browser.Browser;
 import io.idempotent.it.browser.WebDriverPage;
+import io.idempotent.it.forms.HistoryContract.BackForwardCache;
 import io.idempotent.testing.Page;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
@@ -23,6 +25,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** On each form of the manual, one intended order is one row, another is another row, and the page tells the truth. */
 @Tag("slow")
 class FormsIT {
+    private static final String PAGES_IN_MEMORY = "browser.sessionhistory.max_total_viewers";
+
     @AutoClose
     private static Browser browser;
 
@@ -46,12 +50,49 @@ class FormsIT {
     @Tag("nightly")
     class OnMyFaces extends FormContract {
         OnMyFaces() throws IOException {
-            super(RunningShop.startWithMyFaces(), browser, form -> form.isFaces() && form.key != Form.Key.CONTENT);
+            super(RunningShop.startWithMyFaces(), browser, Form::isFaces);
         }
 
         @AfterAll
         void stopServer() {
             this.shop.close();
+        }
+    }
+
+    @Nested
+    class Pages extends PagesContract {
+        Pages() {
+            super(FormsIT.shop, browser);
+        }
+    }
+
+    @Nested
+    class HistoryOfChromium extends HistoryContract {
+        HistoryOfChromium() {
+            super(shop, BackForwardCache.ON, Browser::start);
+        }
+    }
+
+    @Nested
+    class HistoryOfChromiumWithoutMemory extends HistoryContract {
+        HistoryOfChromiumWithoutMemory() {
+            super(shop, BackForwardCache.OFF, test -> Browser.start(test, "--disable-back-forward-cache"));
+        }
+    }
+
+    @Nested
+    @Tag("nightly")
+    class HistoryOfFirefox extends HistoryContract {
+        HistoryOfFirefox() {
+            super(shop, BackForwardCache.ON, _ -> WebDriverPage.inFirefox(Map.of(PAGES_IN_MEMORY, 5)));
+        }
+    }
+
+    @Nested
+    @Tag("nightly")
+    class HistoryOfFirefoxWithoutMemory extends HistoryContract {
+        HistoryOfFirefoxWithoutMemory() {
+            super(shop, BackForwardCache.OFF, _ -> WebDriverPage.inFirefox(Map.of(PAGES_IN_MEMORY, 0)));
         }
     }
 
@@ -66,7 +107,7 @@ class FormsIT {
     @Tag("nightly")
     class InFirefox extends BrowserClientContract {
         InFirefox() {
-            super(shop, WebDriverPage::inFirefox);
+            super(shop, () -> WebDriverPage.inFirefox(Map.of()));
         }
     }
 
@@ -101,22 +142,19 @@ class FormsIT {
         if (Stream.of(Form.values()).noneMatch(form -> form.key == key && situation.appliesTo(form))) {
             return "-";
         }
-        return switch (situation.expectedRows(key).size() - situation.intended.size()) {
-            case 0 -> "safe";
-            case 1 -> "**orders twice**";
-            default -> "**loses an order**";
-        };
+        return situation.exempt.contains(key) ? "**orders twice**" : "safe";
     }
 
     @Test
     void guide_hasTheShopsPageAndScript() throws IOException {
         String page = Files.readString(RunningShop.SOURCES.resolve("webapp/order.html"));
+        String form = page.substring(page.indexOf("<form"));
         String script =
                 Files.readString(RunningShop.SOURCES.resolve("webapp/order.js")).replace("api/", "");
 
         assertThat(Page.of("start/tokens.md").blocks("html"))
                 .singleElement()
                 .asString()
-                .endsWith(page.replace("api/", "").replace(" src=\"order.js\">", ">\n" + script));
+                .endsWith(form.replace("api/", "").replace(" src=\"order.js\">", ">\n" + script));
     }
 }

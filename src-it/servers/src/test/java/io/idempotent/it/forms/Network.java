@@ -30,6 +30,9 @@ final class Network implements AutoCloseable {
     /** The network adds these header lines to each request, because only Chromium lets a test add them. */
     volatile String addedHeaders = "";
 
+    /** The network adds these header lines to each response with status 200, as an application's filter would. */
+    volatile String addedResponseHeaders = "";
+
     /** The start of the last order's request, with its headers. */
     volatile String lastOrder = "";
 
@@ -87,7 +90,8 @@ final class Network implements AutoCloseable {
                     throw new FaultProxy.Reset();
                 }
             }
-            byte[] allowed = replace(bytes, "Origin: " + SHOP, "Origin: " + trustedOrigin);
+            byte[] extended = replace(bytes, " 200 OK\r\n", " 200 OK\r\n" + addedResponseHeaders);
+            byte[] allowed = replace(extended, "Origin: " + SHOP, "Origin: " + trustedOrigin);
             return exposesHeaders ? allowed : replace(allowed, "Access-Control-Expose-Headers", "X-Removed");
         }
     }

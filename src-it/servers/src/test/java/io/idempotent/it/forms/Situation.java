@@ -20,14 +20,8 @@ enum Situation {
     TWO_TABS("orders in two tabs", visit -> visit.twoTabs("milk"), List.of("tea", "milk")),
     TWO_USERS("orders the same as another user", Visit::twoUsers, List.of("tea", "tea")),
     BROKEN_CONNECTION("loses the connection during the order", Visit::brokenConnection, List.of("tea")),
-    LOST_RESPONSE_AND_CLICK(
-            "loses the response, and later clicks again", Visit::lostResponseAndClick, List.of("tea"), Key.CONTENT),
-    LOST_RESPONSE_AND_RELOAD(
-            "loses the response, and later reloads",
-            Visit::lostResponseAndReload,
-            List.of("tea"),
-            Key.ID_WITH_AJAX,
-            Key.CONTENT),
+    LOST_RESPONSE_AND_CLICK("loses the response, and later clicks again", Visit::lostResponseAndClick, List.of("tea")),
+    LOST_RESPONSE_AND_RELOAD("loses the response, and later reloads", Visit::lostResponseAndReload, List.of("tea")),
     LOST_RESPONSE_AND_REDRAW(
             "loses the response, and redraws the form", visit -> visit.lostResponseAndRedraw("redraw"), List.of("tea")),
     LOST_RESPONSE_AND_REDRAW_BY_ANOTHER_FORM(
@@ -40,33 +34,27 @@ enum Situation {
             Visit::lostResponseAndNewForm,
             List.of("tea"),
             Key.ID,
-            Key.ID_WITH_AJAX,
-            Key.CONTENT),
+            Key.ID_WITH_AJAX),
     LOST_RESPONSE_AND_OTHER_TAB(
             "loses the response, and later uses another tab",
             Visit::lostResponseAndOtherTab,
             List.of("tea"),
             Key.TOKEN,
             Key.ID,
-            Key.ID_WITH_AJAX,
-            Key.CONTENT),
+            Key.ID_WITH_AJAX),
     LOST_RESPONSE_AND_DIFFERENT_ORDER(
             "loses the response, and orders something else",
             Visit::lostResponseAndDifferentOrder,
             List.of("tea", "milk")),
     LOST_RESPONSE_AND_LOGIN("loses the response, logs in, and retries", Visit::lostResponseAndLogin, List.of("tea")),
     BACK_AT_ONCE("goes back at once, and submits again", Visit::backAtOnce, List.of("tea")),
-    BACK_AFTER_OTHER_PAGES(
-            "goes back later, and submits again", Visit::backAfterOtherPages, List.of("tea"), Key.CONTENT),
+    BACK_AFTER_OTHER_PAGES("goes back later, and submits again", Visit::backAfterOtherPages, List.of("tea")),
+    BACK_BESIDE_A_SECOND_TAB(
+            "goes back beside a second tab, and submits both", Visit::backBesideASecondTab, List.of("tea", "tea")),
     EQUAL_ORDERS_IN_TWO_TABS(
-            "wants the same order twice, in two tabs",
-            visit -> visit.twoTabs("tea"),
-            List.of("tea", "tea"),
-            Key.CONTENT),
+            "wants the same order twice, in two tabs", visit -> visit.twoTabs("tea"), List.of("tea", "tea")),
     REJECTED_FORM(
-            "corrects a rejected form",
-            visit -> visit.rejectedAndCorrected("many", "number|Error 400"),
-            List.of("tea")),
+            "corrects a rejected form", visit -> visit.rejectedAndCorrected("many", "whole number"), List.of("tea")),
     OUT_OF_STOCK(
             "gets the method's own 409", visit -> visit.rejectedAndCorrected("500", "Out of stock"), List.of("tea")),
     LOGIN_IN_ANOTHER_TAB("logs in in another tab", Visit::loginInAnotherTab, List.of("tea")),
@@ -89,6 +77,7 @@ enum Situation {
     boolean appliesTo(Form form) {
         return switch (this) {
             case SLOW_DOUBLE_CLICK -> form.stays();
+            case BACK_BESIDE_A_SECOND_TAB -> !form.stays();
             case SAME_ORDER_ON_THE_SAME_FORM -> form.stays() && form.hasAjax();
             case LOST_RESPONSE_AND_REDRAW, LOST_RESPONSE_AND_REDRAW_BY_ANOTHER_FORM -> form.hasAjax();
             case REJECTED_FORM, OUT_OF_STOCK -> form.hasInputs();
@@ -98,12 +87,8 @@ enum Situation {
         };
     }
 
-    /** Under an exempt key, a single order is doubled, and one of two is lost. So each exemption must be needed. */
+    /** Under an exempt key, the order is doubled. So each exemption must be needed. */
     List<String> expectedRows(Key key) {
-        if (!exempt.contains(key)) {
-            return intended;
-        }
-        String first = intended.get(0);
-        return intended.size() == 1 ? List.of(first, first) : List.of(first);
+        return exempt.contains(key) ? List.of(intended.getFirst(), intended.getFirst()) : intended;
     }
 }

@@ -18,16 +18,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** What a customer does and sees in one tab. */
 record Tab(Browser browser, Form form, Network network, RunningShop shop) {
+    /** More pages than Chromium holds in memory for Back. */
+    private static final int OTHER_PAGES = 8;
+
     private static final List<String> ROWS = List.of("tea", "milk", "jam");
     private static final String BUTTON =
             "(document.querySelectorAll('[id$=submit]')[window.row ?? 0] ?? document.querySelector('button, [type=submit]'))";
-    private static final String CLICK = "window.awaitedResponses++; " + BUTTON + ".click()";
+    private static final String CLICK =
+            "(document.getElementById('order:address') ?? {}).value ||= 'home'; " + BUTTON + ".click()";
     private static final String LOADED = "document.readyState === 'complete'";
     private static final String ARTICLE = BUTTON + ".form.querySelector('[name$=article]')";
     private static final String AMOUNT = BUTTON + ".form.querySelector('[name$=amount]')";
     /** A redirect does not count as a response, because the next page must load first. */
     private static final String COUNT_AJAX_RESPONSES = """
             window.awaitedResponses = 0;
+            window.countClick ??= () => window.awaitedResponses++;
+            document.addEventListener("click", countClick, true);
             window.realSend ??= XMLHttpRequest.prototype.send;
             XMLHttpRequest.prototype.send = function (body) {
               this.addEventListener("loadend", () => {
@@ -37,7 +43,7 @@ record Tab(Browser browser, Form form, Network network, RunningShop shop) {
             };
             null""";
 
-    private static final Pattern CONFIRMATION = Pattern.compile("Ordered: (\\d+)");
+    private static final Pattern CONFIRMATION = Pattern.compile("Order (\\d+) is placed: (.*?)\\.");
 
     /** The browser sends these credentials from now on, as it does after a login in any tab. */
     Tab logIn(String user) {
@@ -65,6 +71,14 @@ record Tab(Browser browser, Form form, Network network, RunningShop shop) {
         JsonObject history = browser.send("Page.getNavigationHistory", Map.of());
         JsonObject earlier = history.getJsonArray("entries").getJsonObject(history.getInt("currentIndex") - pages);
         return navigate(() -> browser.send("Page.navigateToHistoryEntry", Map.of("entryId", earlier.getInt("id"))));
+    }
+
+    /** Goes back after so many other pages that the browser must load the page again. */
+    Tab backFromAfar(int pages) {
+        for (int page = 0; page < OTHER_PAGES; page++) {
+            visit("index.html?page=" + page);
+        }
+        return back(OTHER_PAGES + pages);
     }
 
     private Tab navigate(Runnable step) {
@@ -116,7 +130,7 @@ record Tab(Browser browser, Form form, Network network, RunningShop shop) {
     Tab press(String... ids) {
         for (String id : ids) {
             markPage();
-            browser.value("window.awaitedResponses++; document.getElementById('" + id + "').click()");
+            browser.value("document.getElementById('" + id + "').click()");
             awaitResponse();
         }
         return this;
@@ -125,7 +139,7 @@ record Tab(Browser browser, Form form, Network network, RunningShop shop) {
     /** Clicks an Ajax button that orders nothing, and must replace the order's form. */
     Tab redrawBy(String id) {
         markPage();
-        browser.value(BUTTON + ".isOld = true; window.awaitedResponses++");
+        browser.value(BUTTON + ".isOld = true");
         browser.value("document.querySelector('[id$=" + id + "]').click()");
         assertThat(awaitResponse().browser.isTrue("!" + BUTTON + ".isOld")).isTrue();
         return this;
@@ -194,21 +208,27 @@ record Tab(Browser browser, Form form, Network network, RunningShop shop) {
 
     /** Submits an earlier order again. The customer fills in a form again, but does not refill a basket. */
     Tab resubmit(String article) {
-        return form.key == Form.Key.BASKET ? click().confirms(article) : order(article);
+        if (form.key != Form.Key.BASKET) {
+            return order(article);
+        }
+        return text().contains("In the basket: nothing")
+                ? click().shows("Your basket is empty")
+                : click().confirms(article);
     }
 
     Tab order(String article) {
         return enter(article).click().confirms(article);
     }
 
-    /** The page must show the id of the newest row, which must be for this article. */
+    /** The page must show the id and the contents of the newest order, which must be for this article. */
     Tab confirms(String article) {
         Matcher confirmation = CONFIRMATION.matcher(text());
         assertThat(confirmation.find())
                 .as("a confirmation in: %s%nThe browser's errors: %s", text(), browser.listErrors())
                 .isTrue();
-        assertThat(shop.query("SELECT id || ' ' || orderno FROM booking ORDER BY id"))
-                .endsWith(confirmation.group(1) + " " + article);
+        assertThat(shop.query("SELECT id || ' ' || contents FROM customerorder ORDER BY id"))
+                .endsWith(confirmation.group(1) + " " + confirmation.group(2));
+        assertThat(confirmation.group(2).replaceAll("\\d+ × ", "")).isEqualTo(article);
         return this;
     }
 
@@ -220,6 +240,10 @@ record Tab(Browser browser, Form form, Network network, RunningShop shop) {
 
     boolean hasConfirmation() {
         return CONFIRMATION.matcher(text()).find();
+    }
+
+    String host() {
+        return network.address("").getHost();
     }
 
     String text() {

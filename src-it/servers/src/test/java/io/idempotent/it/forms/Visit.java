@@ -19,9 +19,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Plays one {@link Situation} on one form, with a new customer. Each step asserts that the page tells the truth. */
 final class Visit implements AutoCloseable {
-    /** More pages than Chromium holds in memory for Back. */
-    private static final int OTHER_PAGES = 8;
-
     private final Browser browser;
     private final Form form;
     private final RunningShop shop;
@@ -51,11 +48,6 @@ final class Visit implements AutoCloseable {
         return guestTab().logIn(user).open();
     }
 
-    /** The content key needs a user before the form is shown. */
-    private Tab openFormBeforeLogin() {
-        return form.key == Form.Key.CONTENT ? openForm() : guestTab().open();
-    }
-
     private Tab afterLostResponse() {
         Tab tab = openForm().loseResponse("tea");
         shop.letMinutesPass();
@@ -83,6 +75,7 @@ final class Visit implements AutoCloseable {
     void secondClickAfterTheResponse() {
         Tab tab = openForm().order("tea");
         assertThat(tab.click().confirms("tea").isEmpty()).isTrue();
+        assertThat(tab.text()).doesNotContain("Enter an");
     }
 
     void sameOrderOnTheSameForm() {
@@ -188,11 +181,8 @@ final class Visit implements AutoCloseable {
     }
 
     void lostResponseAndLogin() {
-        Tab tab = openFormBeforeLogin()
-                .loseResponse("tea")
-                .logIn(user)
-                .answer(false)
-                .retry();
+        Tab tab =
+                guestTab().open().loseResponse("tea").logIn(user).answer(false).retry();
         if (form.hasScript()) {
             tab.shows("may have succeeded");
         } else {
@@ -208,11 +198,15 @@ final class Visit implements AutoCloseable {
     void backAfterOtherPages() {
         // In a new session, Faces adds the session's id to the form's action, which is then another URL anyway.
         Tab tab = openForm().visit("index.html").open().order("tea");
-        for (int page = 0; page < OTHER_PAGES; page++) {
-            tab.visit("index.html?page=" + page);
-        }
-        shop.letMinutesPass();
-        resubmit(tab.back(form.stays() ? OTHER_PAGES : OTHER_PAGES + 1));
+        resubmit(tab.backFromAfar(form.stays() ? 0 : 1));
+    }
+
+    /** The HTTP cache then has the second tab's copy of the page. */
+    void backBesideASecondTab() {
+        Tab first = openForm().visit("index.html").open();
+        Tab second = openForm();
+        first.order("tea").backFromAfar(1).resubmit("tea");
+        second.order("tea");
     }
 
     /** A page that has stayed is empty, and so a new form. The other forms must recognize the order even if it is typed again. */
@@ -231,7 +225,7 @@ final class Visit implements AutoCloseable {
     }
 
     void loginInAnotherTab() {
-        openFormBeforeLogin().logIn("other-" + user).order("tea");
+        guestTab().open().logIn("other-" + user).order("tea");
     }
 
     void oldPage() {
