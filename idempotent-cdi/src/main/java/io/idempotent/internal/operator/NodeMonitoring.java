@@ -79,7 +79,7 @@ public final class NodeMonitoring implements Monitoring, Consumer<IdempotencyEve
      * @param storeName the name of the store that has the authoritative records: {@code database}, {@code custom} or
      *     {@code memory}
      * @param status returns the status of that store, or empty if there is none
-     * @param isRedisUp returns whether calls are sent to Redis now; empty if Redis is not used
+     * @param isRedisUp finds out whether Redis responds now; empty if Redis is not used
      * @param deployed lists the operations
      * @param clock determines the minute in which a call is counted
      */

@@ -296,10 +296,8 @@ public class MonitoringTest {
         assertReadiness(Status.UP, "up", "up");
 
         redis.kill();
-        Eventually.holds(PATIENCE, () -> {
-            charge();
-            return server.readiness.call().getData().orElseThrow().containsValue("degraded");
-        });
+        // No call meets the outage, and the periodic probe for the metrics need not come in time.
+        Eventually.holds(Duration.ofSeconds(10), () -> !isRedisUp());
         assertReadiness(Status.UP, "up", "degraded");
 
         application.execute("ALTER TABLE idempotency_reservation RENAME TO away");
@@ -313,14 +311,6 @@ public class MonitoringTest {
 
     private boolean isRedisUp() {
         return server.readiness.call().getData().orElseThrow().get("redis").equals("up");
-    }
-
-    private void charge() {
-        try {
-            application.bean(ChargeDesk.class).charge(order());
-        } catch (Exception failure) {
-            throw new IllegalStateException(failure);
-        }
     }
 
     private void assertReadiness(Status status, String database, String redis) {

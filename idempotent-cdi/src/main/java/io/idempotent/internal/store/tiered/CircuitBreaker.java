@@ -6,10 +6,14 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -39,6 +43,9 @@ import io.idempotent.spi.Transition;
 public final class CircuitBreaker implements IdempotencyStore, JobStore, AutoCloseable {
     private static final System.Logger LOG = System.getLogger("io.idempotent");
 
+    /** How long {@link #responds} waits. That is enough for a client to give up on a refused connection. */
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
     private final IdempotencyStore store;
     private final String server;
     private final Duration interval;
@@ -52,6 +59,9 @@ public final class CircuitBreaker implements IdempotencyStore, JobStore, AutoClo
      * {@link #around} creates, because their callers can continue without the store.
      */
     private final Optional<MissedReplies> missedReplies;
+
+    /** The latest probe that {@link #responds} has started. Guarded by this breaker's lock. */
+    private Future<?> requestedProbe = CompletableFuture.completedFuture(true);
 
     private enum State {
         CLOSED,
@@ -110,6 +120,44 @@ public final class CircuitBreaker implements IdempotencyStore, JobStore, AutoClo
      */
     public boolean isClosed() {
         return state.get() == State.CLOSED;
+    }
+
+    /**
+     * Probes the server, and returns whether it is healthy. {@link #isClosed} cannot tell that on a node without calls. If
+     * the probe is slow, this method returns the state from before it, and a later invocation has its result.
+     */
+    public boolean responds() {
+        if (isClosed() && !prober.isShutdown()) {
+            try {
+                requestProbe().get(PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+            } catch (ExecutionException | TimeoutException undecided) {
+                LOG.log(System.Logger.Level.DEBUG, () -> "The probe of " + server + " has no result yet.");
+            }
+        }
+        return isClosed();
+    }
+
+    /** Lets concurrent readers share one probe. */
+    private synchronized Future<?> requestProbe() {
+        if (requestedProbe.isDone()) {
+            requestedProbe = prober.submit(this::probeIfClosed);
+        }
+        return requestedProbe;
+    }
+
+    /** Probes the server regularly, for readers of {@link #isClosed} that cannot wait for a probe. */
+    public void probeEvery(Duration period) {
+        var _ = prober.scheduleWithFixedDelay(
+                this::probeIfClosed, period.toNanos(), period.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    /** In any other state, a probe is already scheduled. */
+    private void probeIfClosed() {
+        if (isClosed()) {
+            probe();
+        }
     }
 
     /**
