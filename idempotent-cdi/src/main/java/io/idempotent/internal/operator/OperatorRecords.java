@@ -11,7 +11,8 @@ import io.idempotent.IdempotencyRecords;
 public interface OperatorRecords extends IdempotencyRecords {
 
     /**
-     * Lists the newest calls whose key has the given part. A database that fails is a gap in the result.
+     * Lists the newest calls whose key has the given part, or whose declared child key begins with it. A database that
+     * fails is a gap in the result.
      *
      * @param isTimeUp ends the search after its current statement
      */

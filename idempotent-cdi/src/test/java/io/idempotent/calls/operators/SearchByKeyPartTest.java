@@ -5,6 +5,7 @@ package io.idempotent.calls.operators;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -76,6 +77,12 @@ class SearchByKeyPartTest {
         @Idempotent(name = "label", key = "#{depot}#{order}")
         void label(String depot, String order) {}
 
+        @Idempotent(
+                name = "refund",
+                key = "#{order}",
+                childKeys = {"bank", "mail"})
+        void refund(String order) {}
+
         @Idempotent(name = "cancel", key = "#{order}")
         void cancel(String order) {
             throw new IllegalStateException("The order has been shipped");
@@ -135,6 +142,32 @@ class SearchByKeyPartTest {
         shop.pick(new Line(order, LocalDate.of(2026, 3, 1)));
         shop.rate(order);
         runBuilt(5, order, true);
+    }
+
+    @Test
+    void childKey_orItsFirstEightCharacters_findItsCall() {
+        shop.refund("SO-7");
+        shop.refund("SO-8");
+        RecordDetails call = console.findByKeyPart("SO-7", 1).calls().getFirst();
+
+        assertThat(call.record().childKeys()).hasSize(2).allSatisfy((_, childKey) -> {
+            assertThat(console.findByKeyPart(childKey, 100).calls()).containsExactly(call);
+            assertThat(console.findByKeyPart(childKey.substring(0, 8).toUpperCase(Locale.ROOT), 100)
+                            .calls())
+                    .containsExactly(call);
+            assertThat(findOperations(childKey.substring(0, 7))).isEmpty();
+        });
+    }
+
+    @Test
+    void callInDoubt_isFoundOnceByItsChildKey_evenIfThereIsNoTimeToReadTheTable() {
+        shop.refund("SO-7");
+        update("refund", "state = 'D', doubt_at = reserved_at, ask_at = expires_at");
+        String childKey = console.records().inDoubt(1).getFirst().childKeys().getOrDefault("bank", "");
+
+        assertThat(findOperations(childKey)).containsExactly("refund");
+        assertThat(listOperations(console.records().findByKeyPart(childKey, 100, () -> true)))
+                .containsExactly("refund");
     }
 
     @Test
