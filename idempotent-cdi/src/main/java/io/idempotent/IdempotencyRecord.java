@@ -25,7 +25,9 @@ import java.util.Optional;
  * @param leaseUntil when the lease of a running attempt expires; empty in all other states. If this time has passed,
  *     the next call takes the key over, or the record will soon be marked as in doubt
  * @param timesAsked how often the application's reconciler was asked about the last attempt
- * @param note what the reconciler found or an operator decided, and why
+ * @param note who decided what, and why, with one line for each decision. The operators' decisions come first, with the
+ *     newest at the top, and then the reconciler's latest verdict. A retry inherits the operators' lines, which then begin
+ *     with {@code earlier:}
  * @param failure the class name of the exception, if the method threw one and its transaction still committed. The
  *     state is then {@link State#SUCCEEDED}, and duplicates get the stored HTTP response or {@link Refusal#FAILED}. A
  *     call that the database committed before it had ended is {@link State#IN_DOUBT}, and has
@@ -175,7 +177,7 @@ public record IdempotencyRecord(
     public String toString() {
         return "IdempotencyRecord[id=" + id + ", operation=" + operation + ", tenant=" + tenant + ", state=" + state
                 + ", since=" + since + ", attempts=" + attempts + ", leaseUntil=" + leaseUntil + ", timesAsked="
-                + timesAsked + ", note=" + note + ", failure=" + failure + "]";
+                + timesAsked + ", note=" + note.map(lines -> lines.replace('\n', ' ')) + ", failure=" + failure + "]";
     }
 
     /** The states of a call's record. */

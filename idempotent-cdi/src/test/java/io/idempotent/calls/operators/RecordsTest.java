@@ -214,9 +214,10 @@ class RecordsTest {
 
         assertThat(bank.pay(order).entry()).isOne();
         assertThat(find().attempts()).isEqualTo(2);
+        assertThat(find().note()).hasValue("earlier: did not happen, says anna: " + WHY);
     }
 
-    /** The record keeps the last decision only. */
+    /** The record has room for only a few decisions. */
     @Test
     void whatAnOperatorChanges_isLogged_inOneLine() {
         String id = inDoubt().id();

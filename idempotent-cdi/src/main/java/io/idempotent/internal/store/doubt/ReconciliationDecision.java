@@ -3,6 +3,7 @@
 package io.idempotent.internal.store.doubt;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -32,6 +33,12 @@ import org.jspecify.annotations.Nullable;
  * @param note the reason for the decision, which is stored for operators
  */
 public record ReconciliationDecision(Outcome event, Optional<Bytes> outcome, Duration pause, String note) {
+    private static final String HAPPENED = "happened: ";
+    private static final String DID_NOT_HAPPEN = "did not happen: ";
+    private static final String UNKNOWN = "unknown: ";
+
+    /** The note of a reconciler's verdict begins with one of these labels, and that of an operator's decision never does. */
+    public static final List<String> LABELS = List.of(HAPPENED, DID_NOT_HAPPEN, UNKNOWN);
 
     /**
      * Returns the decision that the call has succeeded. If the outcome is empty, the key is released instead of storing
@@ -92,9 +99,9 @@ public record ReconciliationDecision(Outcome event, Optional<Bytes> outcome, Dur
         Verdict verdict = found == null ? Verdict.unknown("the reconciler returned null") : found;
         return switch (verdict.finding()) {
             case FOUND_DONE ->
-                done(operation, record, format -> serializeOutcome(format, verdict), "happened: " + verdict.reason());
-            case FOUND_NOT_DONE -> notDone("did not happen: " + verdict.reason());
-            default -> stillInDoubt(pause(record.timesAsked(), settings), "unknown: " + verdict.reason());
+                done(operation, record, format -> serializeOutcome(format, verdict), HAPPENED + verdict.reason());
+            case FOUND_NOT_DONE -> notDone(DID_NOT_HAPPEN + verdict.reason());
+            default -> stillInDoubt(pause(record.timesAsked(), settings), UNKNOWN + verdict.reason());
         };
     }
 

@@ -173,7 +173,8 @@ final class ReservationWriter {
             return false;
         }
         connectedAt = System.nanoTime();
-        boolean won = row.change(session, SqlStatement.TAKE_OVER, parameters());
+        Parameters values = parameters().and(row.inheritedNote().parameter());
+        boolean won = row.change(session, SqlStatement.TAKE_OVER, values);
         wrote.compareAndSet(false, won);
         Optional<ChildKeyUse> use = row.childKeyUse();
         if (won && use.isPresent()) {
@@ -194,7 +195,8 @@ final class ReservationWriter {
     /** Takes the key's row over without reading it. Returns empty unless a commit had released that row. */
     Optional<Row.FencingToken> takeOverReleased(Session session, Sql update) throws SQLException {
         connectedAt = System.nanoTime();
-        Optional<Row.FencingToken> fence = session.first(update, Row.FencingToken::read, parameters());
+        Parameters values = parameters().and(VerdictNote.NONE.parameter());
+        Optional<Row.FencingToken> fence = session.first(update, Row.FencingToken::read, values);
         wrote.compareAndSet(false, fence.isPresent());
         return fence;
     }
@@ -203,9 +205,11 @@ final class ReservationWriter {
     Optional<Long> replace(Session session, Row row) throws SQLException {
         boolean isDeleted =
                 !Row.hasKeyExpired(session, parameters()) && row.change(session, SqlStatement.DISCARD, parameters());
-        return isDeleted && insertAlone(session) instanceof Insertion.Inserted inserted
-                ? Optional.of(inserted.id())
-                : Optional.empty();
+        if (isDeleted && insertAlone(session) instanceof Insertion.Inserted inserted) {
+            row.inheritedNote().copyTo(session, reservation);
+            return Optional.of(inserted.id());
+        }
+        return Optional.empty();
     }
 
     /** Returns how long the call had waited, for a connection or a group, before its row was written. */

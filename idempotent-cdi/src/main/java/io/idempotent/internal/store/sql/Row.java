@@ -46,6 +46,7 @@ import io.idempotent.spi.Reservation;
  * @param isRenewed whether the attempt has a renewed lease in the lease table
  * @param retentionLeft milliseconds until the row may be removed
  * @param outcome the stored outcome; empty until there is one
+ * @param note what operators and the reconciler have decided about the call
  */
 public record Row(
         FencingToken fence,
@@ -57,7 +58,8 @@ public record Row(
         long leaseLeft,
         boolean isRenewed,
         long retentionLeft,
-        Optional<Bytes> outcome) {
+        Optional<Bytes> outcome,
+        VerdictNote note) {
 
     public static final int TENANT_LENGTH = 200;
     public static final int OPERATION_LENGTH = 255;
@@ -98,7 +100,8 @@ public record Row(
                 leaseLeft,
                 isRenewed,
                 row.getLong("retention_left"),
-                Optional.ofNullable(row.getBytes("result")).map(Bytes::of));
+                Optional.ofNullable(row.getBytes("result")).map(Bytes::of),
+                VerdictNote.read(row));
     }
 
     /** Returns a copy of this row that has a renewed lease with the given number of milliseconds left. */
@@ -113,7 +116,8 @@ public record Row(
                 Math.max(leaseLeft, left),
                 true,
                 retentionLeft,
-                outcome);
+                outcome,
+                note);
     }
 
     /** Returns this row with at least a millisecond of retention left. */
@@ -128,7 +132,8 @@ public record Row(
                 leaseLeft,
                 isRenewed,
                 Math.max(1, retentionLeft),
-                outcome);
+                outcome,
+                note);
     }
 
     /**
@@ -178,6 +183,14 @@ public record Row(
         ChildKeyUse.Entry unreported =
                 new ChildKeyUse.Entry(OptionalLong.empty(), false, fingerprint, secondFingerprint);
         return state == State.IN_PROGRESS ? ChildKeyUse.appended(noted, Stream.of(unreported)) : noted;
+    }
+
+    /**
+     * Returns the note for the attempt that takes this row's key over. A retry inherits what operators have written. After a
+     * success, the next attempt is a new call, and inherits nothing.
+     */
+    public VerdictNote inheritedNote() {
+        return state.committed() ? VerdictNote.NONE : note.forNextAttempt();
     }
 
     Duration remainingLease() {

@@ -87,6 +87,7 @@ class RowSearchTest extends AbstractSqlTest {
                 "RETRACT",
                 "TAKE_OVER",
                 "DISCARD",
+                "COPY_NOTE",
                 "MARK_EXPIRED_IN_DOUBT",
                 "LEASES",
                 "UNLOCKED"
@@ -98,6 +99,7 @@ class RowSearchTest extends AbstractSqlTest {
                 "RECONCILE_AS_SUCCEEDED",
                 "RECONCILE_AS_RELEASED",
                 "POSTPONE_RECONCILIATION",
+                "LOCK_IN_DOUBT",
                 "RELEASE_BY_OPERATOR",
                 "PURGE",
                 "ORPHANED_LEASES"

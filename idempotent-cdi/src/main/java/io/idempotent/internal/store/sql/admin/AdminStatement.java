@@ -11,6 +11,8 @@ import io.idempotent.internal.store.sql.statement.SqlStatement;
 /**
  * The statements for reconciliation, the console, the purge and document numbers. They can also use the placeholders of
  * {@link SqlStatement}.
+ *
+ * <p>A decision that releases a key does not shorten the row's retention, because a late retry must still find its note.
  */
 public enum AdminStatement implements Sql {
     /**
@@ -55,18 +57,34 @@ public enum AdminStatement implements Sql {
      */
     RECONCILE_AS_SUCCEEDED(Locks.SEVERAL, """
             UPDATE {reservation}
-            SET state = 'S', result = :result, owner = :new_owner, verdict_note = :note,
+            SET state = 'S', result = :result, owner = :new_owner,
                 handled_at = {present}, expires_at = {present} + (expires_at - reserved_at)
             WHERE id = :id AND owner = :owner AND attempt = :attempt AND {in_doubt} AND asked = :asked"""),
 
     RECONCILE_AS_RELEASED(Locks.SEVERAL, """
             UPDATE {reservation}
-            SET state = 'R', owner = :new_owner, verdict_note = :note, {released}
+            SET state = 'R', owner = :new_owner,
+                handled_at = {present}, expires_at = {present} + (expires_at - reserved_at)
             WHERE id = :id AND owner = :owner AND attempt = :attempt AND {in_doubt} AND asked = :asked"""),
 
     POSTPONE_RECONCILIATION(Locks.SEVERAL, """
-            UPDATE {reservation} SET ask_at = {now} + :delay, verdict_note = :note
+            UPDATE {reservation} SET ask_at = {now} + :delay
             WHERE id = :id AND owner = :owner AND attempt = :attempt AND {in_doubt} AND asked = :asked"""),
+
+    /**
+     * Locks a call in doubt for a note, and leaves its schedule alone. It adds a millisecond, because some databases do not
+     * count a row whose values stay the same.
+     */
+    LOCK_IN_DOUBT(Locks.SEVERAL, """
+            UPDATE {reservation} SET ask_at = ask_at + 1
+            WHERE id = :id AND owner = :owner AND attempt = :attempt AND {in_doubt} AND asked = :asked"""),
+
+    NOTE(Locks.NONE, """
+            SELECT verdict_note FROM {reservation} WHERE id = :id"""),
+
+    /** Replaces the note of a row that the same transaction has already changed; see {@link DecisionWriter}. */
+    WRITE_NOTE(Locks.SEVERAL, """
+            UPDATE {reservation} SET verdict_note = :note WHERE id = :id"""),
 
     /** Reads one record by its id, for the console. */
     RECORD(Locks.NONE, """
@@ -83,7 +101,7 @@ public enum AdminStatement implements Sql {
      */
     RUN_AGAIN(Locks.SEVERAL, """
             UPDATE {reservation}
-            SET owner = :new_owner, verdict_note = :note, result = NULL, failure_note = NULL, {released}, state = 'R'
+            SET owner = :new_owner, result = NULL, failure_note = NULL, handled_at = {present}, state = 'R'
             WHERE id = :id AND owner = :owner AND attempt = :attempt AND state = :state"""),
 
     /**
@@ -92,17 +110,17 @@ public enum AdminStatement implements Sql {
      */
     RELEASE_CLAIM(Locks.SEVERAL, """
             UPDATE {reservation}
-            SET owner = :new_owner, verdict_note = :note, result = NULL, {released}, state = 'R'
+            SET owner = :new_owner, result = NULL, handled_at = {present}, state = 'R'
             WHERE id = :id AND owner = :owner AND attempt = :attempt AND state = :state AND {as_claimed}"""),
 
     /** Stores an operator's result in a claim that the database committed before its method had ended. */
     SETTLE_CLAIM(Locks.SEVERAL, """
-            UPDATE {reservation} SET owner = :new_owner, verdict_note = :note, result = :result, handled_at = {present}
+            UPDATE {reservation} SET owner = :new_owner, result = :result, handled_at = {present}
             WHERE id = :id AND owner = :owner AND attempt = :attempt AND state = :state AND {as_claimed}"""),
 
     /**
-     * Erases the key text and the result of a record. The row gets a new owner id, so that the attempt that completed
-     * it cannot write its result again.
+     * Erases the key text, the result and the earlier notes of a record. The row gets a new owner id, so that the attempt
+     * that completed it cannot write its result again.
      */
     ERASE(Locks.SEVERAL, """
             UPDATE {reservation} SET key_text = :key, result = :result, owner = :new_owner, verdict_note = :note
@@ -113,7 +131,7 @@ public enum AdminStatement implements Sql {
      * without a check of whether it took effect.
      */
     RELEASE_BY_OPERATOR(Locks.SEVERAL, """
-            UPDATE {reservation} SET state = 'R', verdict_note = :note, {released}
+            UPDATE {reservation} SET state = 'R', handled_at = {present}
             WHERE id = :id AND owner = :owner AND attempt = :attempt AND asked = :asked AND recovery IN ('A', 'K') AND {unfinished}"""),
 
     /**

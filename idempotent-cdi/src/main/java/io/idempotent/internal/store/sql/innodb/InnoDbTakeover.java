@@ -49,7 +49,7 @@ final class InnoDbTakeover {
                 <<2:fingerprint_by_name = :second_fingerprint, of_method = :of_method,>>
                 state = :state, result = :result, reserved_at = {now}, lease_until = {now}, handled_at = {now},
                 expires_at = {now} + :retention, failure_note = NULL,
-                doubt_at = NULL, doubt_reason = NULL, asked = 0, verdict_note = NULL
+                doubt_at = NULL, doubt_reason = NULL, asked = 0, verdict_note = :note
             WHERE id = :id AND owner = :owner AND attempt = :attempt""";
 
     /** Does not mention the lease table, in which MySQL would lock a gap even for a row that needs no lease. */
@@ -130,7 +130,9 @@ final class InnoDbTakeover {
             session.update(InnoDbDialect.ADD_EXPIRED_LEASE, locked.asRead());
         }
         long sentAt = System.nanoTime();
-        Parameters values = ClaimedRow.parameters(claim).and(locked.asRead());
+        Parameters values = ClaimedRow.parameters(claim)
+                .and(locked.asRead())
+                .and(locked.inheritedNote().parameter());
         boolean isTaken = Row.change(session, hasLease ? UPDATE_ABANDONED : UPDATE_ENDED, values, hasLease);
         if (isTaken) {
             ClaimedRow.remember(session, claim, locked.fence(), sentAt);

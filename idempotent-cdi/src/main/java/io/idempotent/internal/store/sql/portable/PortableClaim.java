@@ -12,6 +12,7 @@ import io.idempotent.internal.store.sql.Row;
 import io.idempotent.internal.store.sql.Row.State;
 import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.StatementDialect.Fault;
+import io.idempotent.internal.store.sql.VerdictNote;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
 import io.idempotent.spi.Acquisition;
@@ -85,6 +86,7 @@ final class PortableClaim {
             boolean discarded =
                     row.isPresent() && row.get().change(session, SqlStatement.DISCARD, Parameters.of("digest", digest));
             if ((row.isEmpty() || discarded) && insert()) {
+                row.map(Row::inheritedNote).orElse(VerdictNote.NONE).copyTo(session, claim.reservation());
                 return new Acquisition.Acquired(
                         claim.reservation().hold(), discarded && row.get().state() == State.IN_PROGRESS);
             }

@@ -16,6 +16,7 @@ import io.idempotent.internal.store.sql.Row;
 import io.idempotent.internal.store.sql.Row.State;
 import io.idempotent.internal.store.sql.Session;
 import io.idempotent.internal.store.sql.StatementDialect.Fault;
+import io.idempotent.internal.store.sql.VerdictNote;
 import io.idempotent.internal.store.sql.statement.Parameters;
 import io.idempotent.internal.store.sql.statement.SqlStatement;
 import io.idempotent.internal.support.settings.Message;
@@ -84,6 +85,7 @@ public class StandardClaim {
      */
     public final Acquisition runAfter(Insert first) throws SQLException {
         boolean tookOver = false;
+        VerdictNote inherited = VerdictNote.NONE;
         for (int round = 0; round < ROUNDS; round++) {
             Insert insert = round == 0 ? first : insert();
             if (insert == Insert.LOCKED) {
@@ -94,6 +96,7 @@ public class StandardClaim {
                 insert = insert();
             }
             if (insert == Insert.DONE) {
+                inherited.copyTo(session, claim.reservation());
                 return new Acquisition.Acquired(claim.reservation().hold(), tookOver);
             }
             if (insert == Insert.LOCKED) {
@@ -125,6 +128,7 @@ public class StandardClaim {
             }
             if (discard == Discard.DONE) {
                 tookOver = row.get().state() == State.IN_PROGRESS && !isReleased;
+                inherited = row.get().inheritedNote();
             } else if (discard == Discard.TIMED_OUT) {
                 warnOfLockedRecord();
                 reportIfLeaseExpired(row.get());

@@ -85,6 +85,10 @@ public enum SqlStatement implements Sql {
     DISCARD(Locks.ONE, """
             DELETE FROM {reservation} WHERE {this_row} AND owner = :owner AND attempt = :attempt AND {absent}"""),
 
+    /** Gives a new row the note of the row that {@link #DISCARD} has deleted in the same transaction. */
+    COPY_NOTE(Locks.ONE, """
+            UPDATE {reservation} SET verdict_note = :note WHERE digest = :digest AND owner = :owner"""),
+
     /**
      * Writes the outcome into a reserved row, at most once per attempt. For a success, the row's expiry never moves to
      * an earlier time. The key may be a one-time token that is still valid, and without the row that token could be
@@ -186,7 +190,8 @@ public enum SqlStatement implements Sql {
             SELECT reservation_id FROM {lease} WHERE reservation_id IN (:ids) FOR UPDATE SKIP LOCKED""");
 
     /**
-     * The time for which the row of a released key is retained. The row blocks no call, but operators can inspect it.
+     * The time for which a row is retained after its attempt has released the key. The row blocks no call, but operators
+     * can inspect it.
      */
     public static final Duration RELEASED_RETENTION = Duration.ofMinutes(10);
 
@@ -235,11 +240,11 @@ public enum SqlStatement implements Sql {
                 lease_until = {present} + :lease, expires_at = {reserved_expiry},
                 state = 'P', attempt = attempt + 1, reserved_at = {now},
                 handled_at = NULL, result = NULL, failure_note = NULL,
-                doubt_at = NULL, doubt_reason = NULL, asked = 0, ask_at = NULL, verdict_note = NULL""";
+                doubt_at = NULL, doubt_reason = NULL, asked = 0, ask_at = NULL, verdict_note = :note""";
 
     /** The columns that {@code Row.read} needs, except for the renewed lease. */
     private static final String ROW_COLUMNS = """
-            r.id, r.attempt, r.state, r.owner, r.fingerprint, r.recovery, r.result,
+            r.id, r.attempt, r.state, r.owner, r.fingerprint, r.recovery, r.result, r.verdict_note,
             <<2:r.fingerprint_by_name|{no_fingerprint}>> AS second_fingerprint,
             r.lease_until - {now} AS lease_left, r.expires_at - {now} AS retention_left""";
 
@@ -257,7 +262,7 @@ public enum SqlStatement implements Sql {
             Map.entry("claim_times", "{now}, {now}, {now}, {now} + :retention"),
             Map.entry("row_columns", ROW_COLUMNS),
             Map.entry("columns_without_lease", """
-                    r.id, r.attempt, r.state, r.owner, r.fingerprint, r.recovery, r.result,
+                    r.id, r.attempt, r.state, r.owner, r.fingerprint, r.recovery, r.result, r.verdict_note,
                       <<2:r.fingerprint_by_name|{no_fingerprint}>> AS second_fingerprint, r.expires_at - {now} AS retention_left"""),
             Map.entry("no_fingerprint", "NULL"),
             Map.entry("reserved_expiry", "GREATEST({now} + :retention, :min_expiry)"),

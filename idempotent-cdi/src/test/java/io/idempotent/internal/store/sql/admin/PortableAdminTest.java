@@ -35,4 +35,9 @@ class PortableAdminTest {
     @Tag("nightly")
     @OnDatabases({TestDatabase.DERBY, TestDatabase.HSQLDB, TestDatabase.H2_ORACLE})
     class Records extends SqlRecordsTest {}
+
+    @Nested
+    @Tag("nightly")
+    @OnDatabases({TestDatabase.DERBY, TestDatabase.HSQLDB, TestDatabase.H2_ORACLE})
+    class Notes extends VerdictNotesTest {}
 }
