@@ -20,14 +20,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Who gets the console, and how. What it does is tried in a browser. */
 class ConsoleTest extends AbstractHttpTest {
     private static final String OPERATOR = "olga operator";
-    private static final Pattern LINK = Pattern.compile("(?:href|src)=\"([^\"]+)\"");
+    private static final Pattern LINK = Pattern.compile("(?:href|src)=\"([^\"#]+)\"");
 
     private static HttpResponse<byte[]> get(String path) throws Exception {
         return send(server.request(path).header(TestLogin.HEADER, OPERATOR));
     }
 
     @ParameterizedTest
-    @CsvSource({"'',text/html", "/page.js,text/javascript", "/page.css,text/css", "/icon.svg,image/svg+xml"})
+    @CsvSource({
+        "'',text/html",
+        "/page.js,text/javascript",
+        "/json.js,text/javascript",
+        "/pager.js,text/javascript",
+        "/pasted.js,text/javascript",
+        "/page.css,text/css",
+        "/icon.svg,image/svg+xml"
+    })
     void operators_getEachFile(String path, String type) throws Exception {
         HttpResponse<byte[]> answer = get("idempotent/console" + path);
 

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -27,18 +28,27 @@ import jakarta.json.JsonValue;
 
 /** The sample's HTTP interface, seen from outside. Thread-safe. */
 public final class SampleClient {
-    private static final String CLERK =
-            "Basic " + Base64.getEncoder().encodeToString("clerk:desk".getBytes(StandardCharsets.UTF_8));
-
+    private static final String CLERK = "clerk";
     private static final Duration PATIENT = Duration.ofMinutes(2);
 
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private final URI api;
+    private final String user;
 
     public SampleClient(URI address) {
+        this(address, CLERK);
+    }
+
+    /** Creates a client that logs in under the given name. All users have the same password and role. */
+    public SampleClient(URI address, String user) {
         this.api = address.resolve("api/");
+        this.user = user;
+    }
+
+    private String authorization() {
+        return "Basic " + Base64.getEncoder().encodeToString((user + ":desk").getBytes(StandardCharsets.UTF_8));
     }
 
     /** Delivers a notification to one of the two methods. */
@@ -55,7 +65,7 @@ public final class SampleClient {
         String body = expect(
                 201,
                 HttpRequest.newBuilder(api.resolve("idempotent/token"))
-                        .header("Authorization", CLERK)
+                        .header("Authorization", authorization())
                         .POST(BodyPublishers.noBody()));
         try (JsonReader reader = Json.createReader(new StringReader(body))) {
             return reader.readObject().getString("token");
@@ -66,10 +76,30 @@ public final class SampleClient {
     public HttpResponse<String> trade(Method method, String kind, String key, String body) throws IOException {
         return send(HttpRequest.newBuilder(api.resolve(method.prefix() + kind))
                 .timeout(PATIENT)
-                .header("Authorization", CLERK)
+                .header("Authorization", authorization())
                 .header("Idempotency-Key", '"' + key + '"')
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString(body)));
+    }
+
+    /** Returns the library's record of a request that this user has sent, as the console's API describes it. */
+    public Optional<JsonObject> findRecord(String operation, String key) {
+        JsonObject query = Json.createObjectBuilder()
+                .add("operation", operation)
+                .add("caller", user)
+                .add("key", Json.createArrayBuilder().add(key))
+                .build();
+        String body = expect(
+                200,
+                HttpRequest.newBuilder(api.resolve("idempotent/records/search"))
+                        .header("Authorization", authorization())
+                        .header("Content-Type", "application/json")
+                        .header("X-Requested-By", "demo")
+                        .POST(BodyPublishers.ofString(query.toString())));
+        try (JsonReader reader = Json.createReader(new StringReader(body))) {
+            return reader.readObject().getJsonArray("records").getValuesAs(JsonObject.class).stream()
+                    .findFirst();
+        }
     }
 
     HttpRequest.Builder post(Method method, String channel, String mediaType, String body) {

@@ -14,11 +14,12 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 
 /**
- * Serves the HTML page of the operator console, with its script, styles and icon. On that page, operators inspect calls
+ * Serves the HTML page of the operator console, with its scripts, styles and icon. On that page, operators inspect calls
  * and resolve those that are in doubt (nobody knows whether they took effect).
  */
 public final class ConsolePage {
     private static final String PAGE = "page.html";
+    private static final String SCRIPT = "text/javascript;charset=UTF-8";
 
     private static final Map<String, String> TYPES = Map.of(
             PAGE,
@@ -26,7 +27,13 @@ public final class ConsolePage {
             "page.css",
             "text/css;charset=UTF-8",
             "page.js",
-            "text/javascript;charset=UTF-8",
+            SCRIPT,
+            "json.js",
+            SCRIPT,
+            "pager.js",
+            SCRIPT,
+            "pasted.js",
+            SCRIPT,
             "icon.svg",
             "image/svg+xml");
 

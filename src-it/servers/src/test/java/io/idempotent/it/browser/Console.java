@@ -42,6 +42,16 @@ public final class Console {
         browser.assertClean(address);
     }
 
+    /** Searches the open console for one call, and applies an action to it. */
+    public static void findAndDecide(Browser console, String searched, String action) {
+        console.fill("#part", searched);
+        console.press(ENTER);
+        console.await("document.querySelector('#calls-status').textContent.startsWith('Found 1 call')");
+        WithConsole.openFirst(console, "calls");
+        WithConsole.choose(console, action);
+        console.await("!document.querySelector('dialog').open");
+    }
+
     /** Applies an action to each call in doubt of the sample, through the API that the open console uses. */
     public static void settleAll(Browser console, String action) {
         console.value("""

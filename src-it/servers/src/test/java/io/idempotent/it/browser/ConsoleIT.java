@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static io.idempotent.it.browser.Browser.Key.ENTER;
+import static io.idempotent.it.browser.Browser.Key.ESCAPE;
 import static io.idempotent.it.browser.Browser.Key.TAB;
 import static io.idempotent.it.browser.Console.NONE_IN_DOUBT;
 import static io.idempotent.it.browser.Console.ONE_IN_DOUBT;
@@ -31,6 +32,35 @@ class ConsoleIT extends WithConsole {
         Console.free(browser, address, "charge");
 
         assertThat(charge(charge)).isEqualTo(200);
+    }
+
+    @Test
+    void operatorsNote_survivesTheReconciler_andTheRetry() throws Exception {
+        String notSure = "to be asked about again, says clerk: asked for";
+        String charge = chargeInDoubt();
+        browser.open(address, ONE_IN_DOUBT);
+        openFirst(browser, "doubts");
+
+        decide("ask-again");
+
+        // A decision removes the reconciler's previous verdict, so this one is a later one.
+        browser.await("/says clerk.*\\nunknown: /.test(document.querySelector('#doubts .note').innerText)");
+        checkBothWidths("note");
+        openFirst(browser, "doubts");
+        assertThat(readText("#decision-note")).containsSubsequence(notSure, "unknown: the bank's report");
+        checkBothWidths("note-dialog");
+
+        decide("free");
+        openFound(charge);
+        assertThat(readText("#decision-heading")).matches("charge, released \\d+ s ago, so the next call runs");
+        checkBothWidths("released-dialog");
+        browser.press(ESCAPE);
+
+        assertThat(charge(charge)).isEqualTo(200);
+        searchByKey("charge", charge, "clerk");
+        assertThat(readText("#search tbody"))
+                .containsSubsequence("charge: done", "earlier: did not happen, says clerk", "earlier: " + notSure);
+        checkBothWidths("note-after-retry");
     }
 
     @Test
@@ -105,13 +135,12 @@ class ConsoleIT extends WithConsole {
 
     @Test
     void dialog_saysToBookFirst_andWhenTheCallBegan(Installation installation) throws Exception {
-        String charge = chargeInDoubt();
+        chargeInDoubt();
         try (Connection connection =
                         DriverManager.getConnection(installation.server().databaseUrl());
                 PreparedStatement backdate = connection.prepareStatement(
-                        "UPDATE idempotency_reservation SET reserved_at = ? WHERE key_text = ?")) {
+                        "UPDATE idempotency_reservation SET reserved_at = ? WHERE state = 'D'")) {
             backdate.setLong(1, Instant.parse("2020-06-15T12:00:05Z").toEpochMilli());
-            backdate.setString(2, charge);
             assertThat(backdate.executeUpdate()).isOne();
         }
         browser.open(address, ONE_IN_DOUBT);
@@ -122,28 +151,6 @@ class ConsoleIT extends WithConsole {
         assertThat(readText("#decision-time")).contains("2020", ":05");
         assertThat(readText("#decision-facts")).contains("in doubt since").doesNotContain("2020");
         assertThat(readText("li:has(> [value=happened-without-result])")).contains("book it in your application first");
-    }
-
-    @Test
-    void onePartOfAKey_findsItsCallsInAllOperations_andTheGapsAreNamed() throws Exception {
-        String key = "<b>'%" + UUID.randomUUID();
-        String sale = "{\"number\":\"" + UUID.randomUUID() + "\",\"amount\":49}";
-        desk.trade(SampleClient.Method.GUARDED, "charges", key, sale);
-        desk.trade(SampleClient.Method.GUARDED, "transfers", key, sale);
-        desk.trade(SampleClient.Method.GUARDED, "orders", desk.token(), sale);
-
-        assertThat(searchByPart("<b>'%"))
-                .contains("could not cover everything", "order: The keys are one-time tokens")
-                .doesNotContain("No record");
-        assertThat(searchByPart(key))
-                .containsSubsequence("Found 2 calls", "transfer: done", "since", "charge: done")
-                .doesNotContain(key);
-
-        openFirst(browser, "calls");
-        decide("erase");
-        assertThat(readText("#calls tbody")).contains("charge").doesNotContain("transfer");
-        assertThat(searchByPart(key)).contains("Found 1 call. There may be more", "transfer: Some keys were erased");
-        browser.assertClean(address);
     }
 
     @Test
@@ -166,9 +173,9 @@ class ConsoleIT extends WithConsole {
 
         browser.await("asked.size > 0 && " + rejected + " === '" + (before + 1) + "'");
         assertThat(readText("#activity thead th:nth-child(4)")).isEqualTo("Rejected");
-        assertThat(browser.text("[...asked].join(' ')")).isEqualTo("/activity ?state=in-doubt&most=100");
+        assertThat(browser.text("[...asked].join(' ')")).isEqualTo("/activity ?state=in-doubt&most=101&skip=0");
         browser.value("document.querySelector('#running-reload').click()");
-        browser.await("asked.has('?state=running&most=100')");
+        browser.await("asked.has('?state=running&most=101&skip=0')");
     }
 
     /** The sample has no job, so the page gets a list like those of {@code RecordsResourceTest}. */

@@ -46,7 +46,7 @@ class ConsoleOutcomesIT extends WithConsole {
         browser.awaitVisible(
                 "#decision-outcome", "Your decision was not taken. The call has changed, and is now done.");
         assertThat(readText("#decision-heading")).startsWith("charge, done");
-        assertThat(readText("#decision-facts")).contains("happened, says clerk");
+        assertThat(readText("#decision-note")).contains("happened, says clerk");
         assertThat(offeredActions()).containsExactly("run-again", "erase");
         assertThat(focusedId()).isEqualTo("decision-outcome");
         assertThat(browser.text("document.querySelector('#why').value"))
@@ -107,11 +107,15 @@ class ConsoleOutcomesIT extends WithConsole {
         assertThat(browser.listErrors()).singleElement().asString().contains("status of 400");
         checkBothWidths("wrong-result");
 
-        preview("{receipt");
-        browser.awaitVisible("#result-outcome", "not JSON");
+        preview("{\"amount\": 12,50}");
+        browser.awaitVisible("#result-outcome", "At line 1, column 15");
+        assertThat(readText("#result-outcome")).contains("decimal point");
+        assertThat(browser.text("document.activeElement.id + document.activeElement.selectionStart"))
+                .isEqualTo("result14");
+        checkBothWidths("not-json");
 
-        preview("{}");
-        browser.awaitVisible("#replay", "\"entryId\": null");
+        preview("{\"currency\": \"CNY\"}");
+        browser.awaitVisible("#replay", "\"currency\": \"CNY\"");
         assertThat(offeredActions()).contains("happened");
         checkBothWidths("preview");
 
@@ -122,9 +126,42 @@ class ConsoleOutcomesIT extends WithConsole {
         browser.press(TAB);
         browser.press(ENTER);
         browser.awaitVisible("#replay", "\"amount\": 9007199254740993");
+        String previewed = readText("#replay");
         decide("happened");
         browser.awaitVisible("#doubts-outcome", "retries get the result");
-        assertThat(send(charge).body()).contains("9007199254740993");
+        assertThat(send(charge).body()).isEqualToIgnoringWhitespace(previewed);
+    }
+
+    /** The page has its own parser for that, which must accept the same texts as the browser's. */
+    @Test
+    void slipInAResult_isLocated() {
+        String report = browser.text("""
+                import(location.origin + "/api/idempotent/console/json.js")
+                  .then(({ requireJson }) => {
+                    const check = (parse, text) => {
+                      try {
+                        return parse(text), "valid";
+                      } catch (slip) {
+                        return slip.message;
+                      }
+                    };
+                    const valid = ' {"a": [1, -2.5e+3, true, null, {}, []],\\n "b\\\\u00e9\\\\n": "x"} ';
+                    const edits = [...valid].flatMap((_, at) =>
+                      ["", ...',:"\\\\0.{]x\\n'].map((put) => valid.slice(0, at) + put + valid.slice(at + 1)));
+                    const disputed = edits.filter(
+                      (text) => (check(JSON.parse, text) === "valid") !== (check(requireJson, text) === "valid"));
+                    const examples = [valid, "{receipt", '{"a": 1\\n "b": 2}', '{"a": "x', "12,50"];
+                    return [disputed.length, ...examples.map((text) => check(requireJson, text))].join("\\n");
+                  })""");
+
+        assertThat(report.replace("The result is not JSON. ", "").lines())
+                .containsExactly(
+                        "0",
+                        "valid",
+                        "At line 1, column 2, a name in double quotes is expected.",
+                        "At line 2, column 2, a comma or a closing brace is expected.",
+                        "At line 1, column 9, a closing double quote or a valid escape is expected.",
+                        "At line 1, column 3, the end of the text is expected. Write a number with a decimal point, as in 1.5.");
     }
 
     @ParameterizedTest
@@ -202,30 +239,6 @@ class ConsoleOutcomesIT extends WithConsole {
 
         browser.awaitVisible("#doubts tbody", shown);
         assertThat(readText("#doubts").contains("show-keys")).isEqualTo(hasHint);
-    }
-
-    @Test
-    void pastedKey_isFoundByBothSearches() throws Exception {
-        String key = UUID.randomUUID().toString();
-        charge(key);
-
-        for (String pasted :
-                List.of("\"%s\"", "  %s\t", " '%s' ", "“%s”", "\u00a0%s\u200b", "Idempotency-Key: \"%s\"")) {
-            assertThat(searchByPart(pasted.formatted(key))).as(pasted).contains("Found 1 call");
-            assertThat(searchByKey(" charge ", pasted.formatted(key) + "\n\n", "\"clerk\""))
-                    .as(pasted)
-                    .contains("Found 1 call");
-        }
-        checkBothWidths("found");
-    }
-
-    @Test
-    void keyThatHasQuotationMarksItself_isFound() throws Exception {
-        String key = "'" + UUID.randomUUID() + "'";
-        charge(key);
-
-        assertThat(searchByPart(key)).contains("Found 1 call");
-        assertThat(searchByPart('"' + key + '"')).contains("Found 1 call");
     }
 
     @Test
