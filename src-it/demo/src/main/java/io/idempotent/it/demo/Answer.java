@@ -27,8 +27,10 @@ record Answer(int status, String body, boolean isReplay) {
         STANDS,
         /** An operator has confirmed the charge with a result. */
         REPLAYED,
-        /** An operator has released the key, and the retry has charged again. */
-        RELEASED
+        /** An operator has decided that the charge did not happen, and the retry has charged again. */
+        RELEASED,
+        /** An operator has let the finished call run again, and the retry has charged again. */
+        RUN_AGAIN
     }
 
     static Answer of(HttpResponse<String> response) {
@@ -48,8 +50,13 @@ record Answer(int status, String body, boolean isReplay) {
         return status == 0 ? "nothing" : status + (title.find() ? " " + title.group(1) : "");
     }
 
-    /** Returns the fate of the charge, given how often the bank has charged the card. */
-    Fate fate(int charges) {
+    /**
+     * Returns the fate of the charge.
+     *
+     * @param charges how often the bank has charged the card
+     * @param note the note of the charge's record, whose first line is the operator's latest decision
+     */
+    Fate fate(int charges, String note) {
         if (isProblem("in-doubt")) {
             return Fate.IN_DOUBT;
         }
@@ -59,7 +66,10 @@ record Answer(int status, String body, boolean isReplay) {
         if (isSuccess() && isReplay) {
             return Fate.REPLAYED;
         }
-        return charges > 1 ? Fate.RELEASED : Fate.OPEN;
+        if (charges <= 1) {
+            return Fate.OPEN;
+        }
+        return note.startsWith("earlier: to run again") ? Fate.RUN_AGAIN : Fate.RELEASED;
     }
 
     private boolean isSuccess() {

@@ -163,6 +163,7 @@ final class DemoPage implements AutoCloseable {
                                 .map(Progress::done)
                                 .orElse(0))
                 .add("surplus", surplus)
+                .add("otherRows", entries.size() - IntStream.of(rows).sum())
                 .add("rows", Json.createArrayBuilder(IntStream.of(rows).boxed().toList()));
     }
 }

@@ -8,11 +8,12 @@ import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,6 +21,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 
 import jakarta.json.Json;
+import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 
@@ -43,7 +45,9 @@ final class Visitor {
     /** The name of the running action; empty if there is none. */
     private final AtomicReference<String> doing = new AtomicReference<>("");
 
-    private final Map<String, Deed> deeds = new ConcurrentHashMap<>();
+    /** The deeds of each button, newest first. */
+    private final Map<String, List<Deed>> deeds = new ConcurrentHashMap<>();
+
     private final Map<Method, List<JsonObject>> books = new ConcurrentHashMap<>();
     private volatile boolean isInvited;
     private volatile Health server = Health.UP;
@@ -107,8 +111,8 @@ final class Visitor {
     }
 
     private Deed begun(String name, String channel) {
-        Deed deed = new Deed(channel, name + "-" + COUNT.incrementAndGet(), new ConcurrentHashMap<>());
-        deeds.put(name, deed);
+        Deed deed = new Deed(channel, name + "-" + COUNT.incrementAndGet());
+        deeds.computeIfAbsent(name, _ -> new CopyOnWriteArrayList<>()).addFirst(deed);
         return deed;
     }
 
@@ -124,13 +128,13 @@ final class Visitor {
     private void clickTwice(Deed order) {
         for (Method method : Method.values()) {
             String token = desk.token();
-            atOnce(2, () -> desk.trade(method, order.channel, token, order.body()));
+            atOnce(2, () -> desk.trade(method, order.channel(), token, order.body()));
         }
     }
 
     private void deliverFiveTimes(Deed payment) {
         for (Method method : Method.values()) {
-            atOnce(5, () -> desk.deliver(method, payment.channel, Plan.body(payment.number, COUNT.get(), 1)));
+            atOnce(5, () -> desk.deliver(method, payment.channel(), Plan.body(payment.number(), COUNT.get(), 1)));
         }
     }
 
@@ -186,19 +190,38 @@ final class Visitor {
     /** The shop notes what it is told. */
     private void charge(Deed charge, Method method) {
         try {
-            HttpResponse<String> answer = desk.trade(method, charge.channel, charge.number, charge.body());
-            charge.answers.put(method, Answer.of(answer));
+            HttpResponse<String> answer = desk.trade(method, charge.channel(), charge.number(), charge.body());
+            charge.receive(method, Answer.of(answer));
         } catch (IOException noAnswer) {
-            charge.answers.put(method, Answer.NONE);
+            charge.receive(method, Answer.NONE);
         }
     }
 
     /** Until the shop knows that its customer has paid, as shops do. */
     private void askAgain(Deed charge) {
         for (Method method : Method.values()) {
-            if (!charge.answers.getOrDefault(method, Answer.NONE).isFinal()) {
+            if (!charge.answer(method).isFinal()) {
                 charge(charge, method);
             }
+        }
+    }
+
+    /** Follows what an operator decides. "Run again" starts nothing, so the shop then sends its request once more. */
+    private void follow(Deed charge) {
+        if (readRecord(charge)
+                .filter(found -> found.getString("state").equals("free"))
+                .isPresent()) {
+            charge(charge, Method.GUARDED);
+        }
+        askAgain(charge);
+        readRecord(charge).ifPresent(found -> charge.setNote(found.getString("note", "")));
+    }
+
+    private Optional<JsonObject> readRecord(Deed charge) {
+        try {
+            return desk.findRecord("charge", charge.number());
+        } catch (UncheckedIOException | IllegalStateException down) {
+            return Optional.empty();
         }
     }
 
@@ -207,7 +230,10 @@ final class Visitor {
         // If another tab's poll holds the lock, that poll lets the shop ask again.
         if (action.isEmpty() && one.tryLock()) {
             try {
-                deeds.values().stream().filter(Deed::isCharge).forEach(this::askAgain);
+                deeds.values().stream()
+                        .flatMap(List::stream)
+                        .filter(Deed::isCharge)
+                        .forEach(this::follow);
             } finally {
                 one.unlock();
             }
@@ -217,7 +243,7 @@ final class Visitor {
             List.of(Method.values()).forEach(this::entries);
         }
         JsonObjectBuilder done = Json.createObjectBuilder();
-        deeds.forEach((name, deed) -> done.add(name, deed.json(books)));
+        deeds.forEach((name, ofButton) -> done.add(name, describe(ofButton)));
         state.add("doing", action)
                 .add("isInvited", isInvited)
                 .add("server", server.name())
@@ -225,6 +251,12 @@ final class Visitor {
                 .add("console", console().toString())
                 .add("ledger", installation.server().address().toString())
                 .add("deeds", done);
+    }
+
+    private JsonArrayBuilder describe(List<Deed> ofButton) {
+        JsonArrayBuilder all = Json.createArrayBuilder();
+        ofButton.forEach(deed -> all.add(deed.json(books)));
+        return all;
     }
 
     /** Looks at the process, because the demo's own switch can kill Redis, too. */
@@ -238,50 +270,6 @@ final class Visitor {
     /** With the name and password of an operator, so that no browser asks for them. */
     private URI console() {
         return URI.create("http://clerk:desk@" + installation.server().address().getAuthority() + "/api/login");
-    }
-
-    /**
-     * Something that a visitor did.
-     *
-     * @param channel under which it is in the books
-     * @param number its own number there
-     * @param answers what the shop was told last, where it asks for long
-     */
-    private record Deed(String channel, String number, Map<Method, Answer> answers) {
-        boolean isCharge() {
-            return channel.equals("charges");
-        }
-
-        String body() {
-            return Json.createObjectBuilder()
-                    .add("number", number)
-                    .add("amount", 49)
-                    .build()
-                    .toString();
-        }
-
-        long rows(List<JsonObject> entries) {
-            return own(entries).size();
-        }
-
-        private List<JsonObject> own(List<JsonObject> entries) {
-            return entries.stream()
-                    .filter(entry -> entry.getString("notifyId").equals(number))
-                    .toList();
-        }
-
-        JsonObjectBuilder json(Map<Method, List<JsonObject>> books) {
-            JsonObjectBuilder json = Json.createObjectBuilder();
-            new EnumMap<>(books).forEach((method, entries) -> json.add(method.book(), rows(entries)));
-            Answer answer = answers.get(Method.GUARDED);
-            if (answer == null) {
-                return json;
-            }
-            List<JsonObject> charged = own(books.getOrDefault(Method.GUARDED, List.of()));
-            return json.add("answer", answer.text())
-                    .add("fate", answer.fate(charged.size()).name())
-                    .add("childKey", charged.isEmpty() ? "" : charged.get(0).getString("documentNo"));
-        }
     }
 
     private enum Health {

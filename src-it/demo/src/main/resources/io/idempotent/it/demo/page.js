@@ -23,11 +23,14 @@ const FATES = {
   RELEASED:
     "Your release caused the second charge: the bank had already charged the card, but you chose “It did not happen”, " +
     "so the client's retry ran the method again.",
+  RUN_AGAIN:
+    "Your release caused another charge: the call was done, but you chose “Run again”, which undoes nothing. The " +
+    "client sent its request once more, and the method ran again.",
 };
 
 let shown = null; // the last state, or null while the demo does not respond
 let pressed = ""; // the action that this tab has sent, until it ends
-let failure = null; // why this tab's last action was not done
+let failure = null; // the button whose last press was not done, and the cause unless that was an obstacle
 
 const find = (selector) => document.querySelector(selector);
 
@@ -72,6 +75,8 @@ function showBook(name, state) {
   showPayments(section.querySelector(".payments"), book.rows);
   section.querySelector("progress").value = book.answered / state.deliveries;
   write(section.querySelector(".deliveries"), book.answered + " of " + state.deliveries + " deliveries");
+  const total = (all + book.otherRows).toLocaleString();
+  write(section.querySelector(".other-rows"), book.otherRows > 0 ? "With the other scenarios, the ledger has " + total + " rows." : "");
 }
 
 function phase(state) {
@@ -82,8 +87,11 @@ function phase(state) {
   return at.length > 0 ? "The payment provider is calling the method " + LABELS[at[0]] + "." : "";
 }
 
-/** Shows the number of ledger rows of a scenario, and for a charge the client's last response. */
-function showDeed(row, deed, state) {
+const howOften = (count) => (count === 1 ? " once" : " " + count + " times");
+
+/** Shows the number of ledger rows of a scenario's last run, and what has become of each of its charges. */
+function showDeeds(row, deeds, state) {
+  const [deed, ...earlier] = deeds;
   BOOKS.forEach((name, index) => {
     const count = deed?.[name] ?? 0;
     const cell = row.cells[index + 1];
@@ -91,18 +99,28 @@ function showDeed(row, deed, state) {
     if (!cell.firstChild) {
       cell.append(document.createElement("b"), document.createElement("span"));
     }
-    write(cell.firstChild, count === 0 ? "" : row.dataset.verb + (count === 1 ? " once" : " " + count + " times"));
+    write(cell.firstChild, count === 0 ? "" : row.dataset.verb + howOften(count));
   });
   const told = row.cells[2].lastChild;
-  const story = JSON.stringify([deed?.answer, deed?.fate, deed?.childKey]);
+  const story = JSON.stringify(deeds);
   if (told.dataset.story !== story) {
     told.dataset.story = story;
     const hadFocus = told.contains(document.activeElement);
     told.replaceChildren(...(deed?.answer ? explain(deed, state.console) : []));
+    told.append(...earlier.filter((each) => each.childKey).map(describeEarlier));
     if (hadFocus) {
       row.querySelector("button").focus();
     }
   }
+}
+
+/** The console lists all charges in doubt, so the operator may decide about one from an earlier press of the button. */
+function describeEarlier(deed) {
+  const line = document.createElement("span");
+  const fate = deed.fate === "IN_DOUBT" ? "It is still in doubt." : (FATES[deed.fate] ?? "");
+  line.className = "earlier";
+  line.textContent = "Earlier, child key " + deed.childKey.slice(0, 8) + ": charged" + howOften(deed.guarded) + ". " + fate;
+  return line;
 }
 
 /** Says what the operator's decision did. It then omits the client's status, because a 409 would read like a failure. */
@@ -124,7 +142,8 @@ function outcome(name, state) {
   const health = name === "redis" ? state?.redis : state?.server;
   const isRunning = pressed === name || state?.doing === name;
   if (failure?.name === name) {
-    return [failure.text, "bad"];
+    // The obstacle may have changed since the press, for example because the demo has started.
+    return [failure.text ?? obstacle(name, state), "bad"];
   }
   if (name in OUTAGES && health === "DOWN") {
     return [OUTAGES[name].DOWN, "bad"];
@@ -150,7 +169,7 @@ function obstacle(name, state) {
 function showButtons() {
   document.querySelectorAll("button").forEach((button) => {
     const isBlocked = Boolean(obstacle(button.value, shown));
-    if (failure?.name === button.value && failure.isObstacle && !isBlocked) {
+    if (failure?.name === button.value && !failure.text && !isBlocked) {
       failure = null;
     }
     button.ariaDisabled = String(isBlocked);
@@ -165,7 +184,7 @@ function show(state) {
   find("#ledger").href = state.ledger;
   find("#ledger").hidden = false;
   find("#wait").hidden = state.isInvited;
-  document.querySelectorAll("#try tbody tr").forEach((row) => showDeed(row, state.deeds[row.id], state));
+  document.querySelectorAll("#try tbody tr").forEach((row) => showDeeds(row, state.deeds[row.id] ?? [], state));
   write(find("button[value=redis]"), state.redis === "DOWN" ? "Restart Redis without its data" : "Kill Redis");
 }
 
@@ -197,9 +216,8 @@ function reveal(name) {
 }
 
 async function press(name) {
-  const text = obstacle(name, shown);
-  if (text) {
-    failure = pressed === name ? null : { name, text, isObstacle: true };
+  if (obstacle(name, shown)) {
+    failure = pressed === name ? null : { name };
     return reveal(name);
   }
   failure = null;

@@ -44,6 +44,10 @@ class DemoPageIT extends WithBrowser {
     void open() {
         stage = new DemoPage(PLAN);
         browser.open(stage.address(), "document.querySelector('#phase').textContent.includes('starting')");
+        // This press meets an obstacle that ends by itself, so its message must not stay.
+        browser.focus("button[value=deliver]");
+        browser.press(ENTER);
+        browser.awaitVisible("#deliver .outcome", "The demo is starting");
         stage.open(installation);
     }
 
@@ -76,10 +80,12 @@ class DemoPageIT extends WithBrowser {
 
         browser.await("document.querySelector('#answer a')");
         checkBothWidths("demo-in-doubt");
-        browser.look(1040, 1170, "light");
+        browser.look(1040, 1200, "light");
         browser.value("document.activeElement.blur(), scrollTo(0, 0)");
         picture("demo");
         browser.assertClean(stage.address());
+        assertThat(browser.read("#guarded .rows")).isEqualTo(PLAN.notifications() + " rows for these payments");
+        String ledgerRows = browser.read("#guarded .other-rows").replaceAll("\\D", "");
         URI ledger = URI.create(browser.text("document.querySelector('#ledger:not([hidden])').href"));
 
         browser.open(
@@ -91,6 +97,7 @@ class DemoPageIT extends WithBrowser {
         picture("console");
 
         browser.open(ledger, "document.querySelector('#entries tr')");
+        assertThat(browser.read("#note")).endsWith("of " + ledgerRows + " rows.");
         assertThat(browser.text("document.querySelector('#entries').textContent"))
                 .contains("deliver-");
         checkBothWidths("desk");
@@ -141,7 +148,7 @@ class DemoPageIT extends WithBrowser {
         stage.invite();
         press("answer");
         browser.await("document.querySelector('#answer a')");
-        String childKey = browser.read("#answer td:last-child").replaceAll("(?s).*begins with (\\w+).*", "$1");
+        String childKey = readChildKey();
 
         try (Browser console = browser.newTab()) {
             console.open(consoleAddress(), "document.querySelector('#doubts tbody tr')");
@@ -152,6 +159,41 @@ class DemoPageIT extends WithBrowser {
         browser.awaitVisible("#answer td:last-child", explanation);
         assertThat(browser.read("#answer td:last-child b")).isEqualTo(charged);
         checkBothWidths("demo-" + action);
+    }
+
+    @Test
+    void runAgain_andADecisionAboutAnEarlierCharge_areExplained() {
+        stage.invite();
+        press("answer");
+        browser.await("document.querySelector('#answer a')");
+        String first = readChildKey();
+
+        try (Browser console = browser.newTab()) {
+            console.open(consoleAddress(), "document.querySelector('#doubts tbody tr')");
+            Console.settleAll(console, "happened-without-result");
+            browser.awaitVisible("#answer td:last-child", "The payment stands");
+
+            Console.findAndDecide(console, first, "run-again");
+            browser.awaitVisible("#answer td:last-child", "you chose “Run again”");
+            assertThat(browser.read("#answer td:last-child"))
+                    .contains("charged 2 times")
+                    .doesNotContain("stands");
+
+            press("answer");
+            browser.await("document.querySelector('#answer a')");
+            String second = readChildKey();
+            press("answer");
+            browser.awaitVisible("#answer .earlier", second + ": charged once. It is still in doubt.");
+
+            Console.findAndDecide(console, second, "free");
+            browser.awaitVisible("#answer .earlier", second + ": charged 2 times. Your release caused");
+        }
+        checkBothWidths("demo-earlier");
+    }
+
+    /** Returns the beginning of the child key of the charge that the page shows as in doubt. */
+    private String readChildKey() {
+        return browser.read("#answer td:last-child").replaceAll("(?s).*begins with (\\w+).*", "$1");
     }
 
     @Test
@@ -174,8 +216,19 @@ class DemoPageIT extends WithBrowser {
 
     @Test
     void redisThatTheTerminalHasKilled_isShownAsDown() {
-        installation.redis().kill();
+        try (Browser console = browser.newTab()) {
+            console.open(consoleAddress(), "document.querySelector('#stores').textContent.includes('redis is up')");
+            installation.redis().kill();
 
+            // No call uses Redis meanwhile. The page refreshes every five seconds.
+            console.value("performance.clearResourceTimings()");
+            console.await("document.querySelector('#stores').textContent.includes('redis is degraded')");
+            assertThat(console.text("performance.getEntriesByType('resource').map((entry) => entry.name).join()"))
+                    .doesNotContainPattern("(activity.*){3}");
+            checkBothWidths(console, "redis-down");
+        }
+
+        assertThat(browser.read("#deliver .outcome")).contains("when the run in the terminal has finished");
         browser.awaitVisible("#phase", "Redis is down");
         browser.focus("button[value=click]");
         browser.press(ENTER);
