@@ -9,11 +9,15 @@ export class Slip extends Error {
   constructor(text, offset, expected) {
     const lines = text.slice(0, offset).split("\n");
     const place = "line " + lines.length + ", column " + (lines.at(-1).length + 1);
-    const hasDecimalComma = /\d,$/.test(text.slice(0, offset)) || text[offset] === ",";
-    const advice = hasDecimalComma && /^,?\d/.test(text.slice(offset)) ? " Write a number with a decimal point, as in 1.5." : "";
-    super("The result is not JSON. At " + place + ", " + expected + " is expected." + advice);
+    super("The result is not JSON. At " + place + ", " + expected + " is expected.");
     this.offset = offset;
   }
+}
+
+/** A comma between two digits is valid JSON in itself, so the parser may have stopped only behind it. */
+function slipAt(text, offset, expected) {
+  const comma = [offset, offset - 1].find((at) => at > 0 && /^\d,\d/.test(text.slice(at - 1)));
+  return comma ? new Slip(text, comma, "a decimal point instead of the comma") : new Slip(text, offset, expected);
 }
 
 /** Throws a Slip unless the text is one JSON value. */
@@ -32,7 +36,7 @@ export function requireJson(text) {
 
   function check(isFound, expected) {
     if (!isFound) {
-      throw new Slip(text, offset, expected);
+      throw slipAt(text, offset, expected);
     }
   }
 

@@ -108,10 +108,10 @@ class ConsoleOutcomesIT extends WithConsole {
         checkBothWidths("wrong-result");
 
         preview("{\"amount\": 12,50}");
-        browser.awaitVisible("#result-outcome", "At line 1, column 15");
-        assertThat(readText("#result-outcome")).contains("decimal point");
+        browser.awaitVisible("#result-outcome", "At line 1, column 14");
+        assertThat(readText("#result-outcome")).contains("decimal point").doesNotContain("quotes");
         assertThat(browser.text("document.activeElement.id + document.activeElement.selectionStart"))
-                .isEqualTo("result14");
+                .isEqualTo("result13");
         checkBothWidths("not-json");
 
         preview("{\"currency\": \"CNY\"}");
@@ -161,7 +161,7 @@ class ConsoleOutcomesIT extends WithConsole {
                         "At line 1, column 2, a name in double quotes is expected.",
                         "At line 2, column 2, a comma or a closing brace is expected.",
                         "At line 1, column 9, a closing double quote or a valid escape is expected.",
-                        "At line 1, column 3, the end of the text is expected. Write a number with a decimal point, as in 1.5.");
+                        "At line 1, column 3, a decimal point instead of the comma is expected.");
     }
 
     @ParameterizedTest

@@ -225,6 +225,7 @@ class DemoPageIT extends WithBrowser {
             console.await("document.querySelector('#stores').textContent.includes('redis is degraded')");
             assertThat(console.text("performance.getEntriesByType('resource').map((entry) => entry.name).join()"))
                     .doesNotContainPattern("(activity.*){3}");
+            console.focus("#doubts-heading");
             checkBothWidths(console, "redis-down");
         }
 
