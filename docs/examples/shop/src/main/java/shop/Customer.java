@@ -2,9 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package shop;
 
-import jakarta.enterprise.event.Reception;
-import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Reception;
 
 /** The customer of the current request, whom {@link CustomerCookie} has recognized. */
 @RequestScoped

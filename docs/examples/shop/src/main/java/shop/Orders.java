@@ -2,7 +2,6 @@
 // Copyright the Idempotent for Jakarta EE authors
 package shop;
 
-import jakarta.enterprise.event.Event;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
