@@ -6,11 +6,7 @@
     <param-value>false</param-value>
   </context-param>
   <request-character-encoding>UTF-8</request-character-encoding>
-  <error-page>
-    <exception-type>jakarta.faces.application.ViewExpiredException</exception-type>
-    <location>/expired.html</location>
-  </error-page>
-  <!-- The server's own error page can show a stack trace. -->
+  <!-- This also covers ViewExpiredException. The server's own error page can show a stack trace. -->
   <error-page>
     <error-code>500</error-code>
     <location>/error.html</location>

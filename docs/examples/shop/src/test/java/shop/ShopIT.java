@@ -169,6 +169,13 @@ class ShopIT extends AbstractShopIT {
     }
 
     @Test
+    void expiredForm_getsAdvice_andNoStackTrace() {
+        var response = server.send(server.post("checkout.xhtml", FORM, "order=order&jakarta.faces.ViewState=1:2"));
+
+        assertThat(response.body()).contains("expired", "your orders").doesNotContain("Exception");
+    }
+
+    @Test
     void startPage_linksToPagesThatExist() {
         assertThat(Pattern.compile("href=\"(.*?)\"").matcher(get("")).results())
                 .map(link -> status(server.request(link.group(1)).header("Authorization", ANN)))

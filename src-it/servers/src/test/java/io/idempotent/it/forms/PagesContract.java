@@ -60,7 +60,6 @@ abstract class PagesContract {
                 "basket.xhtml",
                 "transfers.html",
                 "orders.xhtml",
-                "expired.html",
                 "error.html"
             })
     void page_hasAHeadingLabelsAndALinkToTheOrders_andFitsAPhone(String path) {
