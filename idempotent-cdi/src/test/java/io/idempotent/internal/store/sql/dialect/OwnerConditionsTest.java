@@ -32,10 +32,15 @@ class OwnerConditionsTest {
 
     /**
      * The purge deletes rows that nobody holds. Startup and MySQL's claim change rows that they have just inserted, and
-     * an empty write matches no row.
+     * an empty write matches no row. A note is written after a decision has compared the owner and locked the row.
      */
     private static final List<Sql> WITHOUT_OWNER = Stream.concat(
-                    Stream.of(AdminStatement.PURGE, AdminStatement.REMOVE, MySqlClaim.SET_DIGEST, MySqlClaim.DELETE),
+                    Stream.of(
+                            AdminStatement.PURGE,
+                            AdminStatement.REMOVE,
+                            AdminStatement.WRITE_NOTE,
+                            MySqlClaim.SET_DIGEST,
+                            MySqlClaim.DELETE),
                     StandardDialect.EMPTY_WRITES.stream())
             .toList();
 
