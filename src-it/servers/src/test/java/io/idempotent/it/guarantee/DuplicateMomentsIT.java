@@ -55,7 +55,7 @@ class DuplicateMomentsIT {
             "idempotent.http.token.per-minute", "100000");
 
     /** One deployment of the application, with its database and its cases. */
-    private record Installation(Deployment deployment, String url, List<Case> cases) {}
+    private record Installation(Deployment deployment, String url, List<Case> cases, int callsAtOnce) {}
 
     @Test
     @Tag("smoke")
@@ -82,7 +82,8 @@ class DuplicateMomentsIT {
                     Pool.of(POSTGRESQL, false, false),
                     1,
                     war -> war.withScenarios("tasks/ejb/PoolBean.*").with(Map.of("idempotent.datasource", "default")));
-            assertNoBreach(server, Map.of(), List.of(new Installation(all.deployment(), all.url(), List.of())));
+            assertNoBreach(
+                    server, Map.of(), List.of(new Installation(all.deployment(), all.url(), List.of(), POOL_SIZE)));
         }
     }
 
@@ -123,7 +124,7 @@ class DuplicateMomentsIT {
         try (server) {
             List<Case> cases = listCases(server, 1, Component.BEAN, Component.SERVICE);
             Deployment program = new Deployment("", Path.of(""), "api/stops");
-            assertNoBreach(server, settings, List.of(new Installation(program, url, cases)));
+            assertNoBreach(server, settings, List.of(new Installation(program, url, cases, POOL_SIZE)));
         }
     }
 
@@ -144,7 +145,9 @@ class DuplicateMomentsIT {
         GuaranteeWar war =
                 variant.apply(new GuaranteeWar(server, pool).withTasks().withPoolSize(POOL_SIZE));
         List<Case> cases = listCases(server, Soak.length(step, 1), Component.values());
-        return new Installation(war.write(pool.name(), "api/stops"), pool.url(), cases);
+        // On MariaDB a call holds a connection from its start, and some servers keep two free. See FullPoolIT.
+        int callsAtOnce = pool.url().contains(":postgresql:") ? POOL_SIZE : POOL_SIZE - 2;
+        return new Installation(war.write(pool.name(), "api/stops"), pool.url(), cases, callsAtOnce);
     }
 
     /** Open Liberty and Helidon run here without JAXB. */
@@ -184,7 +187,8 @@ class DuplicateMomentsIT {
                 moments.sendWithDuplicates(one);
             }
             moments.sendDuplicatesAfterCrash();
-            moments.sendAtOnce(new Case(Component.BEAN, KeyType.HEADER, Result.ENTITY, Change.UPDATE), POOL_SIZE);
+            moments.sendAtOnce(
+                    new Case(Component.BEAN, KeyType.HEADER, Result.ENTITY, Change.UPDATE), installation.callsAtOnce());
             moments.returnHiddenFields();
             return moments.breaches();
         }
