@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  *
  * <p>An <em>attempt</em> is one try to run a call, and its random id is its {@link Owner}. It locks its key for a
  * <em>lease</em>, which the library renews while the method runs. The <em>outcome</em> is the serialized result, which
- * duplicates get until the <em>retention</em> expires. {@code docs/special-cases/own-store.md} shows a store for
+ * duplicates get until the <em>retention</em> expires. {@code docs/reference/own-store.md} shows a store for
  * MongoDB.
  *
  * <h2>Rules for every method</h2>
@@ -65,7 +65,7 @@ import java.util.function.Predicate;
  *   <li><em>Until</em> is now plus {@link Reservation#lease()} while the record is in progress. Afterwards it is now
  *       plus {@link Completion#retention()}, which can be 3,650 days.
  *   <li>The <em>outcome</em> is {@link Completion#outcome()}. It can have any byte value, can be empty, and by default
- *       has about a megabyte at most.
+ *       has about 8 MiB at most.
  *   <li>The <em>fencing token</em> of a durable store is a {@code long} that grows with each reservation of the key,
  *       even after a release or a purge. For example, take the last token plus one, or the time in microseconds if that
  *       is greater.
@@ -98,6 +98,14 @@ import java.util.function.Predicate;
  *
  * <p>Only the library's own stores support {@code RECONCILE}, so the records of a bean are never in doubt. A bean
  * need not override {@link #doubt}, {@link #committed}, {@link #rolledBack} or {@link #renewed}.
+ *
+ * <p>The records of a durable bean last for {@code idempotent.sql.retention}, and those of a volatile bean for
+ * {@code idempotent.redis.retention}. With a durable bean, the console shows health and activity, but its lists of
+ * records and jobs respond with 409.
+ *
+ * <p>If the database reads from snapshots, a waiting duplicate cannot run on an older snapshot of its caller's
+ * transaction. Its caller may get 409 or 503, and must retry that transaction. Such a duplicate does not wait for an
+ * exhausted pool, either. The snapshot can also be too old if many waiting calls with different keys begin at once.
  *
  * <p>Override {@link #inspect}, so that records survive a change in what an endpoint compares. Otherwise retries of the
  * earlier requests get 422. To tolerate changed payload classes, also store {@link Reservation#secondFingerprint()}.

@@ -21,13 +21,20 @@ import org.junit.jupiter.api.parallel.Isolated;
  * with a {@code beans.xml}. A bean that is nested in a test class exists only for that class. The test's fields and
  * parameters are injected, and the request and session contexts are active.
  *
- * <p>Bean Validation checks entities and the methods of beans, as on a server. The setting
- * {@code idempotent-junit.validation=false} turns that off.
+ * <p>Bean Validation checks entities and the methods of beans, as on a server, and a {@code Validator} can be injected.
+ * The setting {@code idempotent-junit.validation=false} turns that off.
  *
- * <p>JPA runs on Hibernate 6.6, unless the project has its own version. A {@code persistence.xml} of version 3.2
- * (Jakarta EE 11) needs {@code org.hibernate.orm:hibernate-core} 7 in test scope. The setting
- * {@code idempotent-junit.jpa=eclipselink} opens the persistence units with the project's EclipseLink instead, without
- * weaving.
+ * <p>JPA runs on Hibernate 7. The setting {@code idempotent-junit.jpa=eclipselink} opens the persistence units with the
+ * project's EclipseLink instead, without weaving.
+ *
+ * <p>With {@code idempotent.redis.address}, the records of volatile operations are in memory. The H2 database also
+ * replaces a custom store. If your methods write to that store's real database in the test, keep the store with
+ * {@code settings = "idempotent.store=custom"}.
+ *
+ * <p>JMS, a REST client, a {@code Principal} or an EJB that does not run needs a <em>stand-in</em>: a bean or a
+ * producer of its type. Without one, its use fails, or already its injection if the type is no interface. A field for
+ * an environment entry, such as {@code @Resource String currency = "EUR"}, keeps its initial value. It needs a stand-in
+ * if a descriptor or a {@code lookup} gives the entry a value.
  *
  * <p>The setting {@code idempotent-junit.ejbs=true} also runs the session beans of the project and of its jars:
  *
@@ -54,8 +61,13 @@ import org.junit.jupiter.api.parallel.Isolated;
  * <p>If this list says that a test fails, it fails even if your code catches the exception. Otherwise it could pass
  * without having run what a server runs.
  *
+ * <p>With session beans, {@code WEB-INF/beans.xml} applies, too. To run them in all tests, use a system property. To
+ * replace a session bean, nest an {@code @Alternative} subclass in the test. That stand-in has one instance, and the
+ * transaction attributes of the bean. If it counts calls, read that count through a method, and not from a field.
+ *
  * <p>Under {@code @TestInstance(PER_CLASS)}, the tests of a class share their beans and their database. A subclass or
- * a {@code @Nested} class inherits this annotation, and can add to it with one of its own.
+ * a {@code @Nested} class inherits this annotation, and can add to it with one of its own. The tests never run in
+ * parallel.
  */
 @Documented
 @Inherited
@@ -72,7 +84,7 @@ public @interface IdempotentTest {
     String[] settings() default {};
 
     /**
-     * Runs SQL scripts before the beans start.
+     * Runs SQL scripts before the beans start. A script may begin with {@code SET MODE PostgreSQL;}.
      *
      * @return paths from the root of the class path, such as {@code "db/schema.sql"}
      */
