@@ -16,7 +16,15 @@ import jakarta.ws.rs.client.Entity;
 
 import io.idempotent.testkit.Retries;
 
-/** Runs {@code assertSafe} inside the server. Only the copy of the WAR in {@code target/retry-safety} has this class. */
+/**
+ * Runs {@code assertSafe} inside the server. Only the copy of the WAR in {@code target/retry-safety} has this class.
+ *
+ * <p>The call can be a request, or a method of an injected bean. Create the key outside the lambda, so that each
+ * delivery has the same one. The lambda must throw after an error status, as this {@code post} does.
+ *
+ * <p>To skip a table that is large, or that your timers change, pass a set such as {@code Set.of("audit_log")} as the
+ * first argument of {@code assertSafe}.
+ */
 @WebServlet("/retry-safety")
 public class RetrySafetyServlet extends HttpServlet {
     @Inject

@@ -21,7 +21,12 @@ import io.idempotent.testkit.TestRecords;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-/** What happens to two orders: random events, then a quiet time in which the reconcilers run, and then the audit. */
+/**
+ * What happens to two orders: random events, then a quiet time in which the reconcilers run, and then the audit.
+ *
+ * <p>At the end, the ledger must equal the provider's, no order may be charged twice, and a good card must be able to
+ * pay unless the order waits for a bank.
+ */
 @Dependent
 class History {
     static final String PAID_IS_FINAL = "a paid order is not charged";

@@ -12,7 +12,13 @@ import jakarta.transaction.Transactional.TxType;
 import io.idempotent.Durability;
 import io.idempotent.Idempotent;
 
-/** A consumer's handler, whose inbox table is being replaced. */
+/**
+ * A consumer's handler, whose inbox table is being replaced.
+ *
+ * <p>Without {@code CLAIMED}, a redelivery after a crash gets {@code OperationInProgressException} until the lease
+ * expires, which can stop a listener that does not retry. A concurrent duplicate gets that exception even with
+ * {@code CLAIMED}, so prefer a listener that retries.
+ */
 @ApplicationScoped
 public class InboxHandler {
     @PersistenceContext

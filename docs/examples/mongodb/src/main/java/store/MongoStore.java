@@ -34,7 +34,13 @@ import static store.StoredRecord.RUNNING;
 import static store.StoredRecord.SUCCEEDED;
 import static store.StoredRecord.id;
 
-/** Stores the records of idempotent calls in MongoDB, and completes them in the transaction of the method. */
+/**
+ * Stores the records of idempotent calls in MongoDB, and completes them in the transaction of the method.
+ *
+ * <p>A first call adds two commands to those of your method, and so does each renewal of its lease. A duplicate of a
+ * finished call costs one. A record expires after its retention, and a TTL index removes it a day later. A token whose
+ * record was removed gets 410.
+ */
 public final class MongoStore implements IdempotencyStore {
     public static final String RECORDS = "idempotency_records";
     public static final String LEASES = "idempotency_leases";

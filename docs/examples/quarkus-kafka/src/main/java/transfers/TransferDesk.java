@@ -9,7 +9,12 @@ import jakarta.transaction.Transactional.TxType;
 
 import io.idempotent.Idempotent;
 
-/** Books each transfer once, however often it is delivered. */
+/**
+ * Books each transfer once, however often it is delivered.
+ *
+ * <p>If such a method produces events that a redelivery must publish again, return them as a list of Java records, and
+ * let the caller publish them. A duplicate gets the first call's events, with the same ids.
+ */
 @ApplicationScoped
 public class TransferDesk {
     @Inject

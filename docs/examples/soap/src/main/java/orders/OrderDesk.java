@@ -11,7 +11,12 @@ import io.idempotent.WhenInProgress;
 import orders.contract.Order;
 import orders.contract.PlaceResponse;
 
-/** The idempotent bean behind both endpoints. It returns everything that a response needs. */
+/**
+ * The idempotent bean behind both endpoints. It returns everything that a response needs.
+ *
+ * <p>The payload is compared by value, so {@code 12:00:00+02:00} equals {@code 10:00:00.000Z}, and {@code P1D} equals
+ * {@code PT24H}. A time without an offset equals no time that has one, and a nil element differs from an absent one.
+ */
 @ApplicationScoped
 public class OrderDesk {
     @Inject

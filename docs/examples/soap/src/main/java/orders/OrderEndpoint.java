@@ -21,7 +21,12 @@ import orders.contract.OutOfStock;
 import orders.contract.OutOfStockFault;
 import orders.contract.PlaceResponse;
 
-/** Translates between SOAP and the bean. It runs for every retry, so it fills the holders of a replay too. */
+/**
+ * Translates between SOAP and the bean. It runs for every retry, so it fills the holders of a replay too.
+ *
+ * <p>The WSDL has the key in a SOAP header, which {@code wsimport} turns into a parameter with
+ * {@code -XadditionalHeaders}.
+ */
 @WebService(
         endpointInterface = "orders.contract.OrderPort",
         wsdlLocation = "WEB-INF/wsdl/orders.wsdl",

@@ -38,6 +38,8 @@ import io.idempotent.Idempotent;
  * <p>If your sender reports each instalment of an invoice, use the instalment's id as the booking's key. Otherwise only
  * the first instalment is booked.
  *
+ * <p>The specification recommends that senders wait 15 to 30 seconds for a response.
+ *
  * @see <a href="https://www.standardwebhooks.com">Standard Webhooks</a>
  */
 @Path("billing")

@@ -13,7 +13,13 @@ import io.idempotent.IdempotencyContext;
 import io.idempotent.Idempotent;
 import io.idempotent.Recovery;
 
-/** A webhook's resource method calls this bean when an order is packed. */
+/**
+ * A webhook's resource method calls this bean when an order is packed.
+ *
+ * <p>If the carrier's response is lost, the first delivery fails with the carrier's exception. A redelivery gets
+ * {@code InDoubtException}, and if the resource method does not catch that, the sender gets 202 without a body. Inside
+ * another idempotent call, the exception is not acknowledged, because it fails that outer call, too.
+ */
 @ApplicationScoped
 public class Pickups {
     @Inject

@@ -10,6 +10,13 @@ import jakarta.inject.Inject;
 import io.idempotent.IdempotencyRecord;
 import io.idempotent.IdempotencyRecords;
 
+/**
+ * Releases the lock of a dead node.
+ *
+ * <p>A lock is held if its record is {@code RUNNING}, and {@code leaseUntil()} has not passed. The console and
+ * {@code records.running(100)} list the held locks of all nodes, without naming the node. A lock on a claimed key is
+ * not listed, and ends with its transaction.
+ */
 @ApplicationScoped
 public class LockRelease {
     @Inject

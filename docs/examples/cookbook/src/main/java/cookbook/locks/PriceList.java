@@ -10,6 +10,10 @@ import io.idempotent.Recovery;
 import io.idempotent.WhenInProgress;
 import io.idempotent.WhenSucceeded;
 
+/**
+ * Uploads the price list on one node at a time. This method has no transaction, so its lock ends when it returns or
+ * throws. After a timeout, the lock stays until its lease expires, because the remote work may still be going on.
+ */
 @ApplicationScoped
 public class PriceList {
     @Inject

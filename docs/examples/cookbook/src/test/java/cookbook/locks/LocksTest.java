@@ -31,7 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The outcomes that docs/tasks/locks.md and docs/special-cases/locks.md describe. */
+/** The outcomes that docs/tasks/locks.md describes. */
 @IdempotentTest
 class LocksTest {
     @Inject
