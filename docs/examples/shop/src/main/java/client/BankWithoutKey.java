@@ -11,7 +11,12 @@ import org.eclipse.microprofile.rest.client.annotation.RegisterProvider;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 import shop.TransferResource.Transfer;
 
-/** An interface without a parameter for the key. The filter adds the current {@code OutgoingKey}. */
+/**
+ * An interface without a parameter for the key. The filter adds the current {@code OutgoingKey}.
+ *
+ * <p>Wrap each call, together with its retries, in {@code OutgoingKey.during}, as {@link RefundResource#withFilter}
+ * does.
+ */
 @RegisterRestClient(configKey = "bank")
 @RegisterProvider(OutgoingKeyFilter.class)
 @Path("transfers")

@@ -13,7 +13,13 @@ import jakarta.ws.rs.core.Response;
 
 import shop.TransferResource.Transfer;
 
-/** Sends a transfer with a plain JAX-RS client, and retries it with the same key. */
+/**
+ * Sends a transfer with a plain JAX-RS client, and retries it with the same key.
+ *
+ * <p>It retries after a broken connection, a 5xx, a 408, and any response with {@code Retry-After}, unless that
+ * response is a replay. An error does not always mean that nothing was paid, so keep the key until you know the
+ * outcome.
+ */
 public class RetryingClient {
     private static final int MAX_TRIES = 5;
 

@@ -19,6 +19,12 @@ import jakarta.inject.Named;
  * receipt.
  *
  * <p>Let the confirmation show what is still in the basket, as {@code orders.xhtml} does.
+ *
+ * <p>Suppose that your basket is a row in the database instead, and the customer gets a new one after each order. Use
+ * the id that the page has posted as the key, and check that this basket belongs to the customer. Another tab can add
+ * an article while the order runs, and that article would be lost in an ordered basket. So let the idempotent method
+ * lock the basket's row ({@code LockModeType.PESSIMISTIC_WRITE}), read its articles, and mark it as ordered. The code
+ * that adds an article takes the same lock, and begins a new basket if it finds that mark.
  */
 @Named
 @SessionScoped

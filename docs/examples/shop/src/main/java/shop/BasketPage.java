@@ -6,7 +6,12 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 
-/** The bean of {@code basket.xhtml}. It is request-scoped, so that a second click cannot overwrite its inputs. */
+/**
+ * The bean of {@code basket.xhtml}. It is request-scoped, so that a second click cannot overwrite its inputs.
+ *
+ * <p>Do not make it {@code @ConversationScoped} either. CDI lets only one request at a time use a conversation, so the
+ * second request of a double click can fail. The order is placed, but the customer sees an error.
+ */
 @Named
 @RequestScoped
 public class BasketPage {

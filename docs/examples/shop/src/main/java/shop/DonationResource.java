@@ -18,7 +18,16 @@ import io.idempotent.Idempotency;
 import io.idempotent.IdempotentOperation;
 import io.idempotent.WhenInProgress;
 
-/** Reports a duplicate in the body. Only the receipt's number is stored, and each request builds its own response. */
+/**
+ * Reports a duplicate in the body. Only the receipt's number is stored, and each request builds its own response.
+ *
+ * <p>Use this only if the client cannot read the header {@code Idempotent-Replayed}, which these responses lack. A
+ * response filter cannot reliably add the field, because the library may put the first response back. If an existing
+ * endpoint replaces its annotation with this builder, its keys change, so a retry of an earlier request runs again.
+ *
+ * <p>To give a retry the resource's current state, let the lambda return only the id, and load the resource after the
+ * call.
+ */
 @Path("donations")
 @RequestScoped
 @Consumes("application/json")

@@ -15,7 +15,36 @@ import io.idempotent.IdempotentForm;
 import io.idempotent.KeyReusedException;
 import io.idempotent.OperationInProgressException;
 
-/** The order form as a plain servlet. {@code web.xml} makes UTF-8 the charset of its requests. */
+/**
+ * The order form as a plain servlet. {@code web.xml} makes UTF-8 the charset of its requests.
+ *
+ * <p>A controller of Jakarta MVC or Qute takes the same steps. It renders {@code getHiddenField()} into a hidden input,
+ * and loads the script. For a POST, it passes the submitted value to {@code setHiddenField}, calls the idempotent bean
+ * with {@code submittedId()}, and chooses the view or the redirect from the result.
+ *
+ * <p>Load {@code idempotent/form.js} from the application's root. A server serves it only from a jar in
+ * {@code WEB-INF/lib}, and not if a servlet or a REST application has the path {@code /}. Then copy it from the jar's
+ * {@code META-INF/resources}.
+ *
+ * <p>The script stores the ids in {@code history.state}, which turns the reload of a POST into a GET. If your response
+ * to a POST has a form, and its URL cannot show that form for a GET, give the {@code script} element the attribute
+ * {@code data-posted} there.
+ *
+ * <p>Without JavaScript, a reload gives the form a new id, and Back has the id of the copy in the browser's cache. That
+ * copy is another tab's if that tab has opened the form later. If there is no copy, the form gets a new id, and
+ * submitting it orders twice. The page stays in the cache under three conditions:
+ *
+ * <ul>
+ *   <li>The form posts to another URL than the page's, such as {@code ?submit}, because a POST removes its URL from the
+ *       cache.
+ *   <li>The customer has reached the page by a link or a redirect, and not as the response to a POST.
+ *   <li>The page has no {@code Cache-Control: no-store}. If a filter sets that, send {@code private, no-cache} instead.
+ * </ul>
+ *
+ * <p>After an edited resubmission, this servlet responds with 422, a message, and a form with a new id. htmx 2 discards
+ * the body of an error response, so each further click would fail with the old id. Under htmx 2, send that form with
+ * status 200. Turbo and htmx 4 show the 422 as it is.
+ */
 @WebServlet("/order")
 public class OrderServlet extends HttpServlet {
     private static final String PAGE = """

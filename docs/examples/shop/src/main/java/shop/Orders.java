@@ -50,7 +50,12 @@ public class Orders {
         return book(form).getId();
     }
 
-    /** The article is a part of the key, so that the rows of a list can share a form. */
+    /**
+     * The article is a part of the key, so that the rows of a list can share a form.
+     *
+     * <p>Redirect to a confirmation afterwards. The page cannot stay and renew its id, because a row has no required
+     * input to empty. If a row is processed only once, as by "Approve", its own id is the key instead.
+     */
     @Transactional
     @Idempotent(
             name = "order-row",

@@ -21,6 +21,9 @@ import jakarta.ws.rs.core.Response;
  * {@code Application} lists its classes itself and a page imports that URL, add this class. The application's
  * authentication applies as it does to any other resource.
  *
+ * <p>A browser sends no bearer token when it loads the script. If your authentication cannot let that request through,
+ * as under Quarkus's {@code deny-unannotated-endpoints}, use the npm package instead.
+ *
  * @since 1.6.0
  */
 // The path is a template, so that an application's resource with the same literal path takes precedence.

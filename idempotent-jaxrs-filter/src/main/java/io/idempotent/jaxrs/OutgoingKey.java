@@ -27,6 +27,12 @@ import io.idempotent.jaxrs.internal.client.CurrentKey;
  * the client an {@link #executor}. In both cases, some retries of an asynchronous method can still lose the key. To
  * avoid that, pass the key in a parameter with {@code @HeaderParam("Idempotency-Key")}, which needs neither this class
  * nor the filter.
+ *
+ * <p>On Quarkus, a {@code Uni} keeps the key. A {@code CompletionStage} with {@code @Retry} loses it after the first
+ * try.
+ *
+ * <p>All requests within one {@code during} can get the same key. So give each transfer its own {@code during}, and
+ * also a further call in a callback.
  */
 public final class OutgoingKey {
     private final String key;

@@ -11,6 +11,10 @@ import jakarta.ws.rs.container.ContainerRequestContext;
  * {@code shared} operation. The resource method does not run for a replay, so its own
  * permission checks are skipped. The library checks {@code @RolesAllowed} and {@code @DenyAll} even without an
  * authorizer. Provide the authorizer as a CDI bean. Implementations must be thread-safe.
+ *
+ * <p>Under {@code shared}, another user gets a copy of the entity that is deserialized from the stored body, so make
+ * its class the method's return type. If a getter then writes something else, that user gets 409 {@code answer-gone},
+ * unless the entity's classes have {@link RepeatableProvider}.
  */
 @FunctionalInterface
 public interface ReplayAuthorizer {

@@ -99,7 +99,11 @@ class HowToPagesTest {
     void guide() throws Exception {
         List<Page> pages = List.of(
                 Page.of("start/first-method.md"),
-                Page.of("start/keys.md", "Payment", "PaymentDesk", "NotificationResource"),
+                Page.snippet("tutorial/Ledger"),
+                Page.snippet("tutorial/LedgerResource"),
+                Page.of("start/keys.md", "Payment", "PaymentDesk"),
+                Page.snippet("tutorial/NotificationResource"),
+                Page.snippet("tutorial/RefundResource"),
                 Page.of("start/failures.md"));
         play(pages, server -> assertThat(rows(server, "bob")).isOne());
     }

@@ -67,9 +67,9 @@ class UserProjectTest extends AbstractProjectTest {
     void guide_passes() throws Exception {
         Page.compiled(
                 folder,
-                Page.of("start/first-method.md", "Ledger"),
+                Page.snippet("tutorial/Ledger"),
                 Page.of("start/keys.md", "Payment", "PaymentDesk"),
-                Page.of("start/testing.md", "PaymentDeskTest"));
+                Page.snippet("tutorial/PaymentDeskTest"));
 
         TestExecutionSummary summary = launch("shop.PaymentDeskTest");
 

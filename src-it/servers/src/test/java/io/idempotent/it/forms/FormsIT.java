@@ -152,9 +152,7 @@ class FormsIT {
         String script =
                 Files.readString(RunningShop.SOURCES.resolve("webapp/order.js")).replace("api/", "");
 
-        assertThat(Page.of("start/tokens.md").blocks("html"))
-                .singleElement()
-                .asString()
+        assertThat(Page.source("docs/snippets/tutorial/order.html"))
                 .endsWith(form.replace("api/", "").replace(" src=\"order.js\">", ">\n" + script));
     }
 }
