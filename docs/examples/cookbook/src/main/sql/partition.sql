@@ -1,5 +1,8 @@
 -- Replaces idempotency_reservation on PostgreSQL with a table of eight partitions, and copies its records.
--- It runs in one transaction, so a failure changes nothing.
+-- Each statement of a call then uses one partition. The purge and the console read all of them.
+-- Stop the nodes, and run the whole script, which also works on an empty table. With a table prefix, adapt the names.
+-- Then grant the privileges on the new table (docs/operations/tables.md#privileges), and start the nodes.
+-- The script runs in one transaction, so a failure changes nothing.
 START TRANSACTION;
 ALTER TABLE idempotency_reservation RENAME TO unpartitioned_reservation;
 
