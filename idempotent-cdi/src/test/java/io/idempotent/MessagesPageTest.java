@@ -18,12 +18,11 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** {@code docs/messages.md} has rows only for messages of the two jars, and has each row to which a message points. */
+/** {@code docs/messages.md} has exactly the notes to which the messages of the two jars point. */
 @Tag("smoke")
 class MessagesPageTest {
     private static final Path ROOT = Path.of(System.getProperty("basedir", ".")).resolve("..");
-    private static final Pattern ROW =
-            Pattern.compile("(?m)^\\| <a id=\"(\\d{3})\"></a>\\1 \\| ([^|]*) \\|([^|]*)\\|$");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| <a id=\"(\\d{3})\"></a>\\1 \\| ([^|]*) \\|$");
 
     private static final Pattern SENTENCES = Pattern.compile("\\[?[A-Z`].*\\.");
 
@@ -52,13 +51,13 @@ class MessagesPageTest {
     private static final String CODE = code("idempotent-cdi");
     private static final String HTTP_CODE = code("idempotent-jaxrs-filter");
 
-    /** A row: the number, a title, and the notes, which are empty if the message says everything. */
-    private record Row(String number, String title, String notes) {}
+    /** A note that is too long for its message, or that concerns several texts of one number. */
+    private record Row(String number, String notes) {}
 
     private static List<Row> rows() {
         return ROW.matcher(text(ROOT.resolve("docs/messages.md")))
                 .results()
-                .map(row -> new Row(row.group(1), row.group(2), row.group(3).strip()))
+                .map(row -> new Row(row.group(1), row.group(2)))
                 .toList();
     }
 
@@ -86,18 +85,23 @@ class MessagesPageTest {
     }
 
     @Test
+    void everyRow_isThePageOfItsMessage() {
+        List<String> pointing = Arrays.stream(Message.values())
+                .filter(message -> message.page().orElse("").equals("docs/messages.md#" + message.number()))
+                .map(Message::number)
+                .toList();
+
+        assertThat(rows().stream().map(Row::number)).hasSameElementsAs(pointing);
+    }
+
+    @Test
     void page_isSortedByNumber() {
         assertThat(rows().stream().map(Row::number).toList()).isSorted();
     }
 
     @Test
-    void page_statesTitlesAndNotes_inSentences() {
-        assertThat(rows()).allSatisfy(row -> {
-            assertThat(row.title()).matches(SENTENCES);
-            if (!row.notes().isEmpty()) {
-                assertThat(row.notes()).matches(SENTENCES);
-            }
-        });
+    void page_statesNotes_inSentences() {
+        assertThat(rows()).allSatisfy(row -> assertThat(row.notes()).matches(SENTENCES));
     }
 
     @Test

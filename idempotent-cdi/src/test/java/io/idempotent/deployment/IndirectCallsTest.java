@@ -19,6 +19,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Qualifier;
 
 import io.idempotent.Idempotent;
+import io.idempotent.internal.support.settings.Message;
 import io.idempotent.testing.Application;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -180,7 +181,9 @@ class IndirectCallsTest {
     void decoratorThatCallsAnIdempotentMethodFromAnotherOne_isRejected() {
         assertThat(Refusal.of(Refusal.MEMORY, IdempotentTill.class, Runs.class, OneByOne.class))
                 .containsExactly(PLACE + "IdempotentTill#book(String): is called by its decorator OneByOne#bookAll, and"
-                        + " that call is not intercepted; move it to another bean, or let the caller use Idempotency");
+                        + " that call is not intercepted; move it to another bean, or let the caller use Idempotency."
+                        + " Keep the operation's name if you move the method. See "
+                        + Message.SELF_INVOCATION.page().orElseThrow());
     }
 
     @Decorator

@@ -326,7 +326,8 @@ class OrdinaryBeansTest {
                 .containsExactly("IDEMPOTENT-157 " + PLACE + "ClosedDesk#pay(String): the interceptor " + PLACE
                         + "ClosingInterceptor has no priority, so a result that it returns in the method's"
                         + " place would count as the method's success; annotate it with"
-                        + " @Priority(Interceptor.Priority.APPLICATION)");
+                        + " @Priority(Interceptor.Priority.APPLICATION). If you cannot edit it, annotate a subclass. If"
+                        + " it always calls the method, suppress this warning");
     }
 
     @InterceptorBinding

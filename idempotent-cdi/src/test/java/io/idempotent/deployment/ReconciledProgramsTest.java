@@ -26,7 +26,7 @@ class ReconciledProgramsTest {
             "recovery = RECONCILE needs a bean of type io.idempotent.spi.Reconciler with @Reconciles(\"charge\")";
 
     private static String problem(int id, Class<?> place, String text) {
-        return "IDEMPOTENT-" + id + " " + place.getName() + "#pay(String): " + text;
+        return Refusal.message(id, place.getName() + "#pay(String)", text);
     }
 
     @Test
@@ -40,7 +40,11 @@ class ReconciledProgramsTest {
     @Test
     void withTwoReconcilers_isRejected() {
         assertThat(Refusal.of(DATABASE, Charging.class, First.class, Second.class))
-                .containsExactly(problem(122, Charging.class, BEAN + ", but there are several; remove all but one"));
+                .containsExactly(problem(
+                        122,
+                        Charging.class,
+                        BEAN + ", but there are several; remove all but one, or give each @Reconciles with the name"
+                                + " of its own operation"));
     }
 
     @Test
@@ -59,7 +63,8 @@ class ReconciledProgramsTest {
                         AlwaysJoining.class,
                         "recovery = RECONCILE must survive a rollback, but the method always joins a transaction that"
                                 + " has begun before; give it REQUIRES_NEW, or let it call an @Idempotent method of"
-                                + " another bean that has it"));
+                                + " another bean that has it. With REQUIRES_NEW, its writes commit even if the caller"
+                                + " rolls back"));
     }
 
     @Test

@@ -2,12 +2,15 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.deployment;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
 import io.agroal.api.AgroalDataSource;
+import io.idempotent.internal.support.settings.Message;
+import io.idempotent.internal.support.settings.Problem;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.LogBook;
 import io.idempotent.testing.TestDatabase;
@@ -19,6 +22,15 @@ final class Refusal {
     static final Map<String, String> MEMORY = Map.of("idempotent.store", "memory");
 
     private Refusal() {}
+
+    /** A whole message as it is printed, with the page of its number. */
+    static String message(int number, String place, String text) {
+        Message message = Arrays.stream(Message.values())
+                .filter(each -> each.number().equals(String.valueOf(number)))
+                .findAny()
+                .orElseThrow();
+        return new Problem(message, place, text).toString();
+    }
 
     /** The problems in what is thrown, each whole, in whatever words the container wraps them. */
     static List<String> of(Map<String, String> settings, Class<?>... beans) {

@@ -53,7 +53,7 @@ class SettingsFaultsTest {
         Map<String, String> told = new TreeMap<>();
         wrongSettings().forEach((name, text) -> {
             wrong.put(name, "soon");
-            told.put(name, "IDEMPOTENT-201 setting " + name + ": must be " + text);
+            told.put(name, invalid(name, text));
         });
         assertThat(Refusal.of(wrong, Idle.class)).containsExactlyInAnyOrderElementsOf(told.values());
     }
@@ -83,11 +83,14 @@ class SettingsFaultsTest {
                                 "idempotent.sql.retention", "PT99999999999999H"),
                         Idle.class))
                 .containsExactlyInAnyOrder(
-                        "IDEMPOTENT-201 setting idempotent.max-result: must be a whole number from 1 to 67108864",
-                        "IDEMPOTENT-201 setting idempotent.sql.max-nested: must be a whole number from 1 to 10000",
-                        "IDEMPOTENT-201 setting idempotent.lease: must be a duration from 1s to 1d" + NOTATIONS,
-                        "IDEMPOTENT-201 setting idempotent.sql.retention: must be a duration from 1s to 3650d"
-                                + NOTATIONS);
+                        invalid("idempotent.max-result", "a whole number from 1 to 67108864"),
+                        invalid("idempotent.sql.max-nested", "a whole number from 1 to 10000"),
+                        invalid("idempotent.lease", "a duration from 1s to 1d" + NOTATIONS),
+                        invalid("idempotent.sql.retention", "a duration from 1s to 3650d" + NOTATIONS));
+    }
+
+    private static String invalid(String name, String expected) {
+        return Refusal.message(201, "setting " + name, "must be " + expected);
     }
 
     @Test
@@ -154,8 +157,11 @@ class SettingsFaultsTest {
     void datasourceThatIsNotThere() {
         for (String name : List.of("books", "java:global/books", "jdbc/books")) {
             assertThat(Refusal.of(Map.of("idempotent.datasource", name), Idle.class))
-                    .containsExactly("IDEMPOTENT-202 idempotent.datasource: idempotent.datasource names '" + name
-                            + "', but there is neither such a JNDI resource nor such a DataSource bean");
+                    .containsExactly(Refusal.message(
+                            202,
+                            "idempotent.datasource",
+                            "idempotent.datasource names '" + name
+                                    + "', but there is neither such a JNDI resource nor such a DataSource bean"));
         }
     }
 
@@ -166,7 +172,7 @@ class SettingsFaultsTest {
                     .singleElement()
                     .asString()
                     .startsWith("IDEMPOTENT-202 ")
-                    .endsWith("or define it in java:global");
+                    .contains("or define it in java:global. See docs/");
         }
     }
 
@@ -207,9 +213,12 @@ class SettingsFaultsTest {
     @Test
     void datasourceThatTakesNoPartInTransactions() {
         assertThat(Refusal.of(Map.of("idempotent.datasource", "uncontrolled"), Uncontrolled.class))
-                .containsExactly("IDEMPOTENT-202 idempotent.datasource: The datasource takes no part in the server's"
-                        + " transactions: what was rolled back is still there. Use a datasource that the transaction"
-                        + " manager controls (jta=true, XA or transactional).");
+                .containsExactly(Refusal.message(
+                        202,
+                        "idempotent.datasource",
+                        "The datasource takes no part in the server's transactions: what was rolled back is still"
+                                + " there. Use a datasource that the transaction manager controls (jta=true, XA or"
+                                + " transactional)."));
     }
 
     @Test

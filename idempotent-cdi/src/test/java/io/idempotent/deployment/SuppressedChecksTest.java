@@ -101,7 +101,7 @@ class SuppressedChecksTest {
                     "shop.Desk2#pay()")) {
                 findings.warn(new Problem(Message.UNUSED_OVERRIDE, place, "risky"));
             }
-            assertThat(log.warnings()).containsExactly("IDEMPOTENT-180 shop.Desk2#pay(): risky");
+            assertThat(log.warnings()).containsExactly(Refusal.message(180, "shop.Desk2#pay()", "risky"));
         }
     }
 }

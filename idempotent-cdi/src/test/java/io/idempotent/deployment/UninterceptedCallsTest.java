@@ -38,9 +38,12 @@ class UninterceptedCallsTest {
     }
 
     private static String ownCall(String method, String caller) {
-        return "IDEMPOTENT-151 " + PLACE + method + ": is called by " + caller
-                + " of the same object, and self-invocation is not intercepted; move one of the two to another bean, or"
-                + " let the caller use Idempotency";
+        return Refusal.message(
+                151,
+                PLACE + method,
+                "is called by " + caller + " of the same object, and self-invocation is not intercepted; move one of"
+                        + " the two to another bean, or let the caller use Idempotency. Keep the operation's name if"
+                        + " you move the method. Self-injection works, too, except in a jakarta.inject.Singleton");
     }
 
     private static List<String> of(Class<?>... beans) {

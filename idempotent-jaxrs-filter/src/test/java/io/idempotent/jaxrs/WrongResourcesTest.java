@@ -110,7 +110,7 @@ class WrongResourcesTest {
                         137,
                         "Suspending#later(AsyncResponse)",
                         "a durable call ends when its method returns, and an AsyncResponse is resumed later; return a"
-                                + " CompletionStage, and set 'recovery'"));
+                                + " CompletionStage, and set 'recovery'. See docs/tasks/remote-calls.md"));
     }
 
     /** Its methods would run without idempotency. */
@@ -132,7 +132,8 @@ class WrongResourcesTest {
                                 134,
                                 "Many#twice(String)",
                                 "the key comes from the HTTP request, which is compared as a whole; remove 'key' and"
-                                        + " 'payload'"),
+                                        + " 'payload'. If a value such as a payment's id identifies the work, remove"
+                                        + " 'type' instead"),
                         problem(
                                 135,
                                 "Many#twice(String)",
@@ -142,7 +143,8 @@ class WrongResourcesTest {
                                 136,
                                 "Many#twice(String)",
                                 "'replayStatuses' names 429, which is not a final response and cannot be replayed;"
-                                        + " remove it"),
+                                        + " remove it. A status must be from 400 to 499, and must not invite a retry,"
+                                        + " as 429 does"),
                         problem(
                                 133,
                                 "Many#serves(String)",

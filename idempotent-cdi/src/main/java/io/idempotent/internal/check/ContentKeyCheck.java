@@ -48,7 +48,9 @@ public final class ContentKeyCheck {
                     Message.CONTENT_KEY_WITHOUT_RETENTION,
                     "calls with equal content count as one for the default retention of "
                             + Durations.format(definition.retention())
-                            + "; set 'retention', such as 5s against a double click, and includePrincipal if several users call it");
+                            + "; set 'retention', such as 5s against a double click, and includePrincipal if several"
+                            + " users call it. A retry after that time runs again, so use a token for an order or a"
+                            + " payment");
         }
     }
 }

@@ -30,7 +30,8 @@ public record DatasourceCheck(boolean hasTransactions, boolean isPerTenant) {
                         Message.UNSUPPORTED_WITH_DATASOURCE,
                         bean.getName(),
                         "injects DocumentNumbers, whose counters are only stored in the default datasource; set"
-                                + " idempotent.datasource"))
+                                + " idempotent.datasource. First let every operation name its datasource, or the"
+                                + " setting changes its store"))
                 .toList();
     }
 

@@ -182,7 +182,9 @@ public final class DefinitionCheck {
             check.rejectIf(
                     context.knowsStore() && !context.hasVolatileStore(),
                     Message.VOLATILE_WITHOUT_REDIS,
-                    "a VOLATILE operation needs Redis; set idempotent.redis.address");
+                    "a VOLATILE operation needs Redis; set idempotent.redis.address"
+                            + ", or remove 'durability' to use your database. With Redis alone, a retry can repeat a"
+                            + " call after a crash");
         }
     }
 
@@ -230,11 +232,12 @@ public final class DefinitionCheck {
                         transaction != TransactionBoundary.REQUIRED || definition.isForRequests(),
                         Message.CLAIMED_WITHOUT_REQUIRED,
                         "durability = CLAIMED is for a REQUIRED transaction, a key from the arguments and a result that"
-                                + " is not a CompletionStage; choose DURABLE")
+                                + " is not a CompletionStage; choose DURABLE, which keeps the records valid")
                 .rejectIf(
                         needsReservation,
                         Message.CLAIMED_WITH_WAIT,
                         "durability = CLAIMED cannot wait, and stores nothing after a rollback; choose DURABLE, or"
-                                + " remove WAIT, 'replayOn' and RECONCILE if a retry may run after any rollback");
+                                + " remove WAIT, 'replayOn' and RECONCILE if a retry may run after any rollback."
+                                + " Existing records stay valid under DURABLE");
     }
 }

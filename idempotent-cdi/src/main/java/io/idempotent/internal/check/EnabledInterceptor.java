@@ -42,7 +42,8 @@ public record EnabledInterceptor(String name, @Nullable Integer priority, Set<St
                 Problem.place(method.method()),
                 "the interceptor " + name + " has no priority, so a result that it returns in"
                         + " the method's place would count as the method's success; annotate it with"
-                        + " @Priority(Interceptor.Priority.APPLICATION)"));
+                        + " @Priority(Interceptor.Priority.APPLICATION). If you cannot edit it, annotate a subclass. If"
+                        + " it always calls the method, suppress this warning"));
     }
 
     Optional<Problem> lateAuthorization(BeanMethod method) {
@@ -55,7 +56,9 @@ public record EnabledInterceptor(String name, @Nullable Integer priority, Set<St
                 Problem.place(method.method()),
                 "the interceptor " + name + " seems to check authorization, but runs for first calls only. Under"
                         + " shared = true, unauthorized callers would get the result of a known key; give it"
-                        + " @Priority(Interceptor.Priority.PLATFORM_BEFORE), or remove 'shared'"));
+                        + " @Priority(Interceptor.Priority.PLATFORM_BEFORE), or remove 'shared'. Move Payara's"
+                        + " @RolesPermitted to the calling method. If the interceptor checks no authorization, suppress"
+                        + " this check"));
     }
 
     private boolean intercepts(BeanMethod method) {

@@ -50,7 +50,8 @@ final class FaultToleranceCheck {
                         retries && isInTransaction,
                         Message.RETRY_IN_TRANSACTION,
                         "all tries of @Retry share one transaction, so what a failed try has written commits with the try that"
-                                + " succeeds, or rolls it back. Move @Retry" + outside)
+                                + " succeeds, or rolls it back. Move @Retry" + outside
+                                + ". If a failed try writes nothing, suppress this check")
                 .rejectIf(
                         retries && timesOutInAttempt && (isAsynchronous || method.isAsync()),
                         Message.RETRY_AFTER_TIMEOUT,

@@ -245,6 +245,8 @@ public final class InterceptionCheck {
                 Message.NOT_A_BEAN,
                 className,
                 "is not an enabled CDI bean, so its @Idempotent methods may run without deduplication; if the class is in use,"
-                        + " give it a scope such as @Dependent, do not veto or exclude it in beans.xml, and inject it");
+                        + " give it a scope such as @Dependent, do not veto or exclude it in beans.xml, and inject it."
+                        + " On Payara, a @WebService without a scope gets this warning, although its calls are"
+                        + " intercepted");
     }
 }

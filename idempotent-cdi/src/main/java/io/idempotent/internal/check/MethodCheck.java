@@ -142,7 +142,7 @@ public final class MethodCheck {
                 .rejectIf(
                         Modifier.isFinal(modifiers),
                         Message.FINAL_METHOD,
-                        "a final method cannot be intercepted; remove 'final'")
+                        "a final method cannot be intercepted; remove 'final', or in Kotlin add 'open'")
                 .rejectIf(
                         isPackagePrivate && isOfAnotherPackage,
                         Message.PACKAGE_PRIVATE_METHOD,

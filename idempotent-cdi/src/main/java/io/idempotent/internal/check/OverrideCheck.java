@@ -119,7 +119,8 @@ public final class OverrideCheck {
                 "the override " + name + " matches no @Idempotent method; write <class>/<method>/Idempotent/<attribute>"
                         + " with the fully qualified name of the class that declares the method, or remove it. If it is"
                         + " meant for another application, add " + place + ":" + Message.UNUSED_OVERRIDE.number()
-                        + " to idempotent.suppress-checks");
+                        + " to idempotent.suppress-checks. A corrected 'datasource' or 'durability' changes the store,"
+                        + " so deploy it when no retry is pending");
         if (isOverride && named.filter(this::mayHaveAbsentSubclass).isEmpty()) {
             return settings.reject(name, problem);
         }

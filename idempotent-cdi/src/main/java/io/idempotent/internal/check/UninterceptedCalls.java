@@ -475,7 +475,7 @@ final class UninterceptedCalls {
                 Problem.place(idempotent.method()),
                 "is called by its decorator " + decorator.getSimpleName() + "#" + caller.getName()
                         + ", and that call is not intercepted; move it to another bean, or let the"
-                        + " caller use Idempotency");
+                        + " caller use Idempotency. Keep the operation's name if you move the method");
     }
 
     /**
@@ -517,6 +517,7 @@ final class UninterceptedCalls {
                 Problem.place(method),
                 "is called by " + (innerClass.isEmpty() ? "" : type.getSimpleName() + innerClass + "#") + nameOf(caller)
                         + " of the same object, and self-invocation is not intercepted; move one of the two to another"
-                        + " bean, or let the caller use Idempotency");
+                        + " bean, or let the caller use Idempotency. Keep the operation's name if you move the method."
+                        + " Self-injection works, too, except in a jakarta.inject.Singleton");
     }
 }

@@ -39,7 +39,8 @@ public final class VolatileBeanCheck {
                     .reject(
                             Message.TRANSACTIONAL_STORE_IS_VOLATILE,
                             "the store bean completes in transactions, but counts as volatile, so a call without a"
-                                    + " transaction can write, fail and write again; set idempotent.store=custom");
+                                    + " transaction can write, fail and write again; set idempotent.store=custom, or"
+                                    + " recovery = RETRY if the operation may run again");
         }
     }
 

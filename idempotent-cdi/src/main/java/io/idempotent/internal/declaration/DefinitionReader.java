@@ -250,7 +250,8 @@ public record DefinitionReader(
             reportProblem(
                     Message.INVALID_DATASOURCE,
                     "names a datasource, but a VOLATILE operation stores nothing there; remove 'durability' or the"
-                            + " datasource");
+                            + " datasource. If it has records in Redis, remove 'durability' only when no retry is"
+                            + " pending");
         }
         return Optional.empty();
     }

@@ -123,7 +123,8 @@ public record DeploymentContext(
                     + name + "-" + other.method().getName()
                     + "\", ...). A method that already has records keeps the name '" + name + "'";
         }
-        return "give each its own 'name'. A method that already has records keeps this name";
+        return "give each its own 'name'. A method that already has records keeps this name"
+                + ". To share keys, let both call one idempotent method";
     }
 
     /**

@@ -44,7 +44,7 @@ public final class MicroProfileMetricsLookup {
                 Message.METRICS_TAGGED_BY_THREAD,
                 SETTING,
                 "has no effect, because Open Liberty rejects the metrics of background threads if mp.metrics.appName is"
-                        + " set; remove mp.metrics.appName"));
+                        + " set; remove mp.metrics.appName, or use OpenTelemetry if your own metrics need it"));
     }
 
     private static void warnOfAbsence() {
@@ -53,7 +53,8 @@ public final class MicroProfileMetricsLookup {
                 SETTING,
                 "has no effect, because the runtime does not provide MicroProfile Metrics 5. On Open Liberty, add the"
                         + " feature mpMetrics-5.1, and on Helidon, add helidon-microprofile-metrics. Otherwise remove"
-                        + " the setting, and use OpenTelemetry or Micrometer (docs/operations/monitoring.md#metrics)"));
+                        + " the setting, and use OpenTelemetry or Micrometer (docs/operations/monitoring.md#metrics)."
+                        + " If your WAR contains microprofile-metrics-api, give that dependency the scope provided"));
     }
 
     private static void warnOfFailure(Throwable cause) {

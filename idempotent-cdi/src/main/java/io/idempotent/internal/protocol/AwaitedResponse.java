@@ -81,7 +81,8 @@ public final class AwaitedResponse {
                     .once(
                             Message.RESPONSE_NOT_STORED,
                             "a response could not be stored, and counts as never sent. Check that the store is available"
-                                    + " and implements amendApart, and that no transaction stays open around the response");
+                                    + " and implements amendApart, and that no transaction stays open around the"
+                                    + " response. The work is done, but a retry may get answer-gone");
         }
     }
 

@@ -115,7 +115,8 @@ public final class CommitPoint {
                             Message.TRANSACTION_NOT_RESUMED,
                             "its transaction was suspended and not resumed, as on some servers when the commit of a"
                                     + " REQUIRES_NEW method fails. The lease is not renewed any more; see"
-                                    + " docs/special-cases/platforms.md#special-cases-on-payara.");
+                                    + " docs/special-cases/platforms.md#special-cases-on-payara. Check the call's later"
+                                    + " writes, which a retry can repeat.");
         }
     }
 

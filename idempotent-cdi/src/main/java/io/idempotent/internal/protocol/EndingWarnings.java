@@ -60,7 +60,8 @@ final class EndingWarnings {
                             Message.INNER_CALL_NOT_DONE,
                             "the call is recorded as done, but an idempotent call within it was not, for example after markNotDone()."
                                     + " A retry never reaches that call. Call markNotDone() in the outer method,"
-                                    + " too, if a retry may repeat what that method does outside its transaction");
+                                    + " too, if a retry may repeat what that method does outside its transaction. Give"
+                                    + " each such step a key of its own");
         }
     }
 
@@ -79,7 +80,8 @@ final class EndingWarnings {
                             "an exception in replayOn was rolled back with the call's claim, so a retry runs"
                                     + " again. To store it, let its transaction commit: annotate it with"
                                     + " @ApplicationException. The method's writes then commit, too, so throw it"
-                                    + " before the first write");
+                                    + " before the first write. Or give the method REQUIRES_NEW, if its writes may"
+                                    + " commit without its caller's");
         }
         boolean hasCommitted =
                 state.transaction().endedAs(End.COMMITTED) || state.start().endedAs(End.COMMITTED);

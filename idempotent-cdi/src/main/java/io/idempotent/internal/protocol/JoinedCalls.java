@@ -138,7 +138,8 @@ public final class JoinedCalls {
                         Message.SUCCESS_AFTER_ROLLBACK,
                         "a resource method responded with a success, although the transaction of this call rolled back"
                                 + " afterwards, for example after a timeout or a caught exception."
-                                + " Its client gets 503 instead. Suppress this check if the rollback is intended");
+                                + " Its client gets 503 instead. Suppress this check if the rollback is intended; the"
+                                + " client then gets the success");
         throw new TransactionLostException(
                 attempt.operationName(), "its caller's transaction rolled back after the method had returned.", null);
     }

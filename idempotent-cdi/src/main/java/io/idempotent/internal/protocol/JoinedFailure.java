@@ -67,7 +67,8 @@ public final class JoinedFailure {
         String text = "the method threw " + failure.getClass().getName() + " in its caller's transaction, so that"
                 + " transaction cannot commit. Let the exception roll it back, with rollbackOn = Exception.class or"
                 + " @ApplicationException(rollback = true). If the caller must go on, give the method REQUIRES_NEW."
-                + " If the failure is final and its writes may commit, list the exception in replayOn or dontRollbackOn";
+                + " If the failure is final and its writes may commit, list the exception in replayOn or"
+                + " dontRollbackOn. If you suppress this check, the writes commit, and a retry does not run";
         attempt.warnings().once(Message.FAILURE_WOULD_COMMIT, text);
         throw TransactionLostException.rolledBack(
                 attempt.operationName(),

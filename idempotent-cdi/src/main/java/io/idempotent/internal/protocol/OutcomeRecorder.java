@@ -35,7 +35,9 @@ import io.idempotent.spi.Transition;
  */
 public final class OutcomeRecorder {
     private static final String UNRECORDED =
-            "the outcome of a call was not recorded; its key stays locked until the lease expires.";
+            "the outcome of a call was not recorded; its key stays locked until the lease expires."
+                    + " If the call had effects outside a transaction, check whether a retry repeated them. If this"
+                    + " recurs during shutdowns, raise idempotent.shutdown-timeout.";
 
     private final Renewals renewals;
     private final PendingEnds ends;
@@ -429,7 +431,9 @@ public final class OutcomeRecorder {
             attempt.warnings()
                     .each(
                             Message.TRANSACTION_OUTCOME_UNKNOWN,
-                            "it is not known how the transaction of a call ended; its key is released when the lease expires.");
+                            "it is not known how the transaction of a call ended; its key is released when the lease expires."
+                                    + " If the record is not in the database that the method writes to, check whether a"
+                                    + " retry repeated the writes.");
         }
         return Transition.APPLIED;
     }
@@ -481,7 +485,8 @@ public final class OutcomeRecorder {
             String consequence = attempt.policy().isInDoubt(attempt.state())
                     ? "it is in doubt when the lease expires."
                     : "a duplicate that arrives after the lease expires can run again.";
-            String text = "a call succeeded, but the store did not record it (" + reply + cause + "); " + consequence;
+            String text = "a call succeeded, but the store did not record it (" + reply + cause + "); " + consequence
+                    + " Restore the store, and check whether a retry repeated the effect.";
             attempt.warnings().each(Message.SUCCESS_NOT_RECORDED, text);
         }
         return reply;

@@ -137,7 +137,8 @@ public final class Renewals implements AutoCloseable {
                     new Problem(
                             Message.BACKGROUND_WORK_FAILED,
                             "lease renewal",
-                            "A round of lease renewals failed; it is retried."),
+                            "A round of lease renewals failed; it is retried."
+                                    + " Fix the cause soon, because a call whose lease expires loses its key."),
                     failure);
         }
     }
@@ -166,7 +167,7 @@ public final class Renewals implements AutoCloseable {
                         "a call is still running after its maximumHold of "
                                 + attempt.call().definition().maximumHold()
                                 + ". Its lease is no longer renewed, so it loses its key, and a duplicate can run beside it."
-                                + " Raise 'maximumHold' above the longest run");
+                                + " Raise 'maximumHold' above the longest run, unless the call hangs");
     }
 
     /**
@@ -224,7 +225,8 @@ public final class Renewals implements AutoCloseable {
                     new Problem(
                             Message.BACKGROUND_WORK_FAILED,
                             "lease renewal",
-                            "A renewal of " + asked.size() + " leases failed; it is retried."),
+                            "A renewal of " + asked.size() + " leases failed; it is retried."
+                                    + " Fix the cause soon, because a call whose lease expires loses its key."),
                     failure);
         }
     }

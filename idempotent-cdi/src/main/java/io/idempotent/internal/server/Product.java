@@ -40,7 +40,8 @@ public record Product(String name, String consequence) {
                             Message.NAME_MISSING_IN_PRODUCT,
                             name,
                             "this version has no " + missing + ", so " + consequence
-                                    + "; use a server version that docs/operations/servers.md lists, or a newer version of this library"));
+                                    + "; use a server version that docs/operations/servers.md lists, or a newer version"
+                                    + " of this library. Suppress this warning only if you do not use that feature"));
         }
     }
 

@@ -34,7 +34,7 @@ class FinalMethodTest {
         assertThat(problems(Bean.class))
                 .extracting(Problem::toString)
                 .containsExactly("IDEMPOTENT-107 " + Bean.class.getName()
-                        + "#pay(String): a final method cannot be intercepted; remove 'final'");
+                        + "#pay(String): a final method cannot be intercepted; remove 'final', or in Kotlin add 'open'");
     }
 
     @Test

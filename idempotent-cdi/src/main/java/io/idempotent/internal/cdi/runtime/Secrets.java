@@ -111,7 +111,8 @@ public final class Secrets {
                     "A secret was created and is stored without a database: if the store loses it, all tokens that it"
                             + " signed become invalid. Set idempotent.http.token.keys, or idempotent.datasource."
                             + " That invalidates the issued tokens, too, so follow"
-                            + " docs/operations/security.md#token-signing-keys."));
+                            + " docs/operations/security.md#token-signing-keys. A client whose token is rejected can"
+                            + " order twice."));
         }
         Completion completion = Completion.keep(content, RETENTION, Optional.empty());
         return store.completeApart(hold, completion) == Transition.APPLIED ? Optional.of(content) : Optional.empty();

@@ -41,7 +41,8 @@ final class ChangedKeys {
                         + " retries are pending, restore the key's parts and their types, 'type', 'includePrincipal',"
                         + " 'durability', the datasource and the TenantResolver. Otherwise "
                         + Problem.suppressing(operation, Message.KEY_CHANGED) + " for one startup."
-                        + " docs/reference/compatibility.md lists the safe changes");
+                        + " If you restore a key or store, do so before this node takes calls, or their retries run"
+                        + " again. docs/reference/compatibility.md lists the safe changes");
     }
 
     private static Shape shape(DeployedOperation deployed, boolean hasTenants) {

@@ -20,7 +20,8 @@ import io.idempotent.internal.support.settings.Warnings;
 public final class RepeatedRuns {
     private static final int MOST_KEYS = 10_000;
     private static final String REMEDY = ", so its receiver can drop later runs as duplicates. Put what identifies the"
-            + " work into the name. If the name identifies it, suppress this check";
+            + " work into the name, as in childKey(\"invoice-\" + id). Do not use the current time, or a retry takes"
+            + " effect twice. If the name identifies the work, suppress this check";
 
     /** The first 64 bits of the child keys that successful runs of locks have used. */
     private final Set<Long> sent = Collections.newSetFromMap(LruMaps.create(MOST_KEYS));

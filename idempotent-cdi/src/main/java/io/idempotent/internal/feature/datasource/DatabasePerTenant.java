@@ -89,7 +89,8 @@ public final class DatabasePerTenant implements Databases {
                     new Problem(
                             Message.NO_TENANT_RESOLVER,
                             TenantDatabases.class.getName(),
-                            "needs a TenantResolver, which tells the library in whose database a call runs; let the same bean implement it"));
+                            "needs a TenantResolver, which tells the library in whose database a call runs; let the same bean implement it"
+                                    + ". A new resolver changes all keys, so deploy it when no retry is pending"));
         }
         if (settings.schemaName().isPresent()) {
             problems.add(new Problem(

@@ -262,7 +262,9 @@ public final class OneDatabase extends LazyDatabase implements Databases {
                 "the application has started, but tables of the library are missing. Until they exist, calls that need them are"
                         + " rejected as unavailable" + readiness()
                         + ". Add the library's DDL scripts to your migrations, or set"
-                        + " idempotent.schema=create for a user who may create tables. "
+                        + " idempotent.schema=create for a user who may create tables. If the application has run"
+                        + " before, first check the datasource, schema and prefix, because new tables lack its records."
+                        + " "
                         + String.join("; ", problems)));
     }
 

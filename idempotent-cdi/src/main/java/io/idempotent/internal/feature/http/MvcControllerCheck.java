@@ -29,7 +29,9 @@ public final class MvcControllerCheck {
                 Message.MVC_VIEW_NOT_RENDERED,
                 "Jakarta MVC renders no view for a replay, so a duplicate can get the view's name as text, or an empty"
                         + " response. Move @Idempotent and the transaction to a bean that the controller calls, and pass"
-                        + " it the key as an argument (docs/tasks/form.md)" + Problem.HIDES_RECORDS);
+                        + " it the key as an argument (docs/tasks/form.md#jakarta-mvc-and-qute). Give that method a new"
+                        + " operation name, because it stores another result"
+                        + Problem.HIDES_RECORDS);
     }
 
     private static boolean isController(BeanMethod method) {

@@ -117,7 +117,8 @@ public record RequestCheck(BeanMethod method, Definition definition, DeploymentC
                 definition.isForRequests()
                         && !(definition.key().isEmpty() && definition.payload().isEmpty()),
                 Message.EXPRESSION_WITH_REQUEST_KEY,
-                "the key comes from the HTTP request, which is compared as a whole; remove 'key' and 'payload'");
+                "the key comes from the HTTP request, which is compared as a whole; remove 'key' and 'payload'"
+                        + ". If a value such as a payment's id identifies the work, remove 'type' instead");
         check.rejectIf(
                 definition.takesCallersKey() && !definition.key().isEmpty(),
                 Message.EXPRESSION_WITH_REQUEST_KEY,
@@ -143,7 +144,8 @@ public record RequestCheck(BeanMethod method, Definition definition, DeploymentC
                         true,
                         Message.INVALID_REPLAY_STATUS,
                         "'replayStatuses' names " + status + ", which is not a final response and cannot be replayed;"
-                                + " remove it"));
+                                + " remove it. A status must be from 400 to 499, and must not invite a retry, as 429"
+                                + " does"));
     }
 
     private void checkAsyncResponses(boolean isDurable) {

@@ -56,7 +56,8 @@ public final class RecoveryCheck {
         check.rejectIf(
                 beans > 1,
                 Message.AMBIGUOUS_RECONCILER,
-                "recovery = RECONCILE needs " + bean + ", but there are several; remove all but one");
+                "recovery = RECONCILE needs " + bean + ", but there are several; remove all but one"
+                        + ", or give each @Reconciles with the name of its own operation");
     }
 
     /**
@@ -71,6 +72,6 @@ public final class RecoveryCheck {
                 Message.RECONCILE_IN_JOINED_TRANSACTION,
                 "recovery = RECONCILE must survive a rollback, but the method always joins a transaction that has begun"
                         + " before; give it REQUIRES_NEW, or let it call an @Idempotent method of another bean that"
-                        + " has it");
+                        + " has it. With REQUIRES_NEW, its writes commit even if the caller rolls back");
     }
 }

@@ -26,7 +26,8 @@ public final class SkippedResultCheck {
                         lacksResult && !definition.hasPeriod(),
                         Message.SKIP_WITH_RESULT,
                         "whenInProgress = SKIP returns no result to a duplicate, but the method has one; choose REJECT"
-                                + " or WAIT, or return an Optional")
+                                + " or WAIT, or return an Optional if the skipped caller need not retry when the first"
+                                + " call fails")
                 .rejectIf(
                         skips && definition.isForRequests() && !definition.hasPeriod(),
                         Message.SKIP_ON_ENDPOINT,

@@ -18,7 +18,8 @@ final class AnotherCallerAdvice {
                 operation.outcomes().mayReachClient() || !definition.type().isFromArguments();
         StringJoiner text = new StringJoiner(" ")
                 .add("another caller has used this key, so this call neither runs nor gets that caller's result.")
-                .add("If callers share results on purpose, set shared = true.");
+                .add("If callers share results on purpose, set shared = true.")
+                .add("Everyone with the key then gets the result.");
         if (!servesClients && !definition.includePrincipal()) {
             text.add("If a webhook finishes a user's call, let its resource method respond with only a status"
                     + " (docs/special-cases/replays.md#a-webhook-that-finishes-a-users-call).");

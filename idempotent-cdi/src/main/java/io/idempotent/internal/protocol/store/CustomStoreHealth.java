@@ -107,7 +107,8 @@ public final class CustomStoreHealth {
         }
         String text = "the store responds, but its method '" + step + "' failed (" + String.join(", caused by ", types)
                 + "). The exception's message is left out, because it may quote a record. This cause is logged at"
-                + " most once a minute.";
+                + " most once a minute. An occasional write conflict or transaction timeout needs only a retry. If"
+                + " every call fails, check that the database accepts writes, and run the store's contracts.";
         if (throttle.isDue(text)) {
             Warnings.log(new Problem(Message.CUSTOM_STORE_STEP_FAILED, PLACE, text));
         }

@@ -191,7 +191,8 @@ public final class CircuitBreaker implements IdempotencyStore, JobStore, AutoClo
                         "idempotent.redis",
                         server + " does not respond: " + failure.getMessage()
                                 + ". Operations with a database continue without it. Those that store their records"
-                                + " only in Redis are rejected until it is back."));
+                                + " only in Redis are rejected until it is back. If you replace it with an empty one,"
+                                + " their retries run again."));
             }
             probeAfter(interval);
             return;

@@ -69,6 +69,8 @@ public record Problem(Message message, String place, String text) {
 
     @Override
     public String toString() {
-        return oneLine(message.id() + " " + place + ": " + text);
+        String see = text.endsWith(".") ? " See " : ". See ";
+        String link = message.page().map(page -> see + page).orElse("");
+        return oneLine(message.id() + " " + place + ": " + text + link);
     }
 }

@@ -121,6 +121,7 @@ public final class SettingsCheck {
                 name.toString(),
                 "is not a setting of this version. Correct or remove it; docs/reference/settings.md lists all settings."
                         + " If it is meant for other code, add " + name + ":" + Message.UNKNOWN_SETTING.number()
-                        + " to idempotent.suppress-checks");
+                        + " to idempotent.suppress-checks. A corrected datasource, schema or prefix changes the store,"
+                        + " so deploy it when no retry is pending");
     }
 }

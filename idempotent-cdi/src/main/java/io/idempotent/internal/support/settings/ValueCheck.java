@@ -62,7 +62,8 @@ final class ValueCheck {
                                 + rank.stream()
                                         .map(line -> line.name().toString())
                                         .collect(Collectors.joining(" and "))
-                                + ". Letter case and separators do not count, so keep only one of them"));
+                                + ". Letter case and separators do not count, so keep only one of them. For a"
+                                + " datasource, schema or prefix, keep the value under which your records are stored"));
     }
 
     private static boolean differIn(List<Line> lines, Function<Line, ?> value) {
@@ -78,7 +79,8 @@ final class ValueCheck {
                 Message.UNDEFINED_VARIABLE,
                 setting,
                 "names an undefined variable. Define the variable, or give it a default, as in ${NAME:value}. To leave the"
-                        + " setting unset, make ${NAME:} its whole value"));
+                        + " setting unset, make ${NAME:} its whole value. Give no default to a datasource or a secret,"
+                        + " because it would hide this mistake next time"));
     }
 
     /** A variable in another syntax counts if it leaves the setting without a value. */

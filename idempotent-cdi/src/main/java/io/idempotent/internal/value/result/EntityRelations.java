@@ -30,7 +30,8 @@ public final class EntityRelations {
                         + ", and a call that returns a proxy or a cycle there rolls back; "
                         + RoundTripCheck.REMEDY
                         + ". Storing the result loads a lazy relation, so call flush() first if the method has"
-                        + " changed its rows");
+                        + " changed its rows. If the relation is always loaded and has no cycle, suppress this"
+                        + " warning");
     }
 
     private static Optional<String> findRelation(Class<?> type) {

@@ -76,7 +76,8 @@ class RequestKeyCheckTest {
                 136,
                 "Statuses",
                 "'replayStatuses' names " + status + ", which is not a final response and"
-                        + " cannot be replayed; remove it");
+                        + " cannot be replayed; remove it. A status must be from 400 to 499, and must not invite a"
+                        + " retry, as 429 does");
     }
 
     @Test

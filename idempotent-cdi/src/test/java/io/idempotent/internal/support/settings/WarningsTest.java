@@ -31,11 +31,12 @@ class WarningsTest {
             warnings.each(Message.FAILURE_WOULD_COMMIT, "incident " + call);
         }
 
+        String page = Message.FAILURE_WOULD_COMMIT.page().orElseThrow();
         assertThat(log.warnings())
                 .containsExactly(
                         "IDEMPOTENT-181 operation 'pay': mistake",
-                        "IDEMPOTENT-171 operation 'pay': incident 0",
-                        "IDEMPOTENT-171 operation 'pay': incident 1");
+                        "IDEMPOTENT-171 operation 'pay': incident 0. See " + page,
+                        "IDEMPOTENT-171 operation 'pay': incident 1. See " + page);
     }
 
     @ParameterizedTest

@@ -13,6 +13,7 @@ import io.idempotent.IdempotencyKey;
 import io.idempotent.KeyInvalidException;
 import io.idempotent.KeyPart;
 import io.idempotent.Refusal;
+import io.idempotent.internal.support.settings.Problem;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -157,7 +158,7 @@ class PartOptionsTest {
     void payload_takesNoOptions() throws NoSuchMethodException {
         KeyCompiler compiler = new KeyCompiler(Desk.class.getMethod("any", Object.class), Desk.class, "any");
         compiler.compile(List.of("#{id}"), List.of("#{text(id)}"), false);
-        assertThat(compiler.problems())
+        assertThat(compiler.problems().stream().map(Problem::text))
                 .singleElement()
                 .asString()
                 .endsWith(

@@ -70,11 +70,14 @@ public final class MissingKeyCheck {
                 .isPresent()) {
             throw new IllegalStateException("IDEMPOTENT-177 " + place + ": the request was not sent, because its thread"
                     + " has no OutgoingKey and an earlier try may have taken effect; pass the key as a parameter with"
-                    + " @HeaderParam(\"" + header + "\")");
+                    + " @HeaderParam(\"" + header + "\")"
+                    + ". It must be the first try's key, because a new one would repeat the effect");
         }
         String message = "a request is sent without the header " + header
                 + ", because its thread has no OutgoingKey, so a retry can take effect twice; set the header"
-                + " yourself, for example with @HeaderParam, or give the client an OutgoingKey.executor";
+                + " yourself, for example with @HeaderParam, or give the client an OutgoingKey.executor. Remove"
+                + " OutgoingKeyFilter only from a client whose requests are safe to repeat. See"
+                + " docs/reference/http.md#clients";
         if (LOGGED.add(place + message)) {
             Warnings.log("IDEMPOTENT-176", place, message, null);
         }

@@ -256,6 +256,12 @@ class LiteTest {
     }
 
     private static String problem(int id, String place, String text) {
-        return "IDEMPOTENT-" + id + " " + WrongPrograms.class.getName() + "$" + place + ": " + text;
+        String link = switch (id) {
+            case 110 -> ". See docs/reference/annotation.md#keys";
+            case 111 -> ". See docs/reference/annotation.md#results";
+            case 114 -> ". See docs/messages.md#114";
+            default -> "";
+        };
+        return "IDEMPOTENT-" + id + " " + WrongPrograms.class.getName() + "$" + place + ": " + text + link;
     }
 }

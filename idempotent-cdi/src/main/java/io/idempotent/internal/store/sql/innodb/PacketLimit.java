@@ -54,6 +54,7 @@ record PacketLimit(long allowed) {
                 : Optional.of("is " + maxResult + " bytes, but the database's max_allowed_packet is " + allowed
                         + ", so a large result or HTTP response is not stored, and its retries get answer-gone; raise"
                         + " max_allowed_packet to " + 2L * (maxResult + SPARE) + " or lower idempotent.max-result to "
-                        + Math.max(1, allowed / 2 - SPARE));
+                        + Math.max(1, allowed / 2 - SPARE)
+                        + " if all your results still fit");
     }
 }

@@ -120,7 +120,8 @@ public sealed interface LockWait {
                         Message.CANCEL_FAILED,
                         "idempotent.datasource",
                         "A statement could not be cancelled, and waits until its lock is released: SQLState "
-                                + failure.getSQLState()));
+                                + failure.getSQLState()
+                                + ". End the blocking transaction only if it belongs to a frozen node"));
             }
         }
 

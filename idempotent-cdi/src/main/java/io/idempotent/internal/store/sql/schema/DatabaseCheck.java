@@ -57,7 +57,7 @@ final class DatabaseCheck {
                             "The database is " + product
                                     + ", which reports another product's name. It is unsupported, because its locks and"
                                     + " transactions differ. "
-                                    + CHECK_DATABASE));
+                                    + CHECK_DATABASE + " It tests no cluster or failover."));
         } catch (Exception failure) {
             // No warning is needed here, because the next check reports a database that does not respond.
             RedactedSqlError.log(System.Logger.Level.DEBUG, "The database's version could not be read", failure);
@@ -136,7 +136,8 @@ final class DatabaseCheck {
             warn(
                     Message.UNFINISHED_DATABASE_CHECKS,
                     "idempotent.datasource",
-                    "Startup could not finish its checks in a transaction: " + reason + ". " + CHECK_DATABASE);
+                    "Startup could not finish its checks in a transaction: " + reason + ". " + CHECK_DATABASE
+                            + " If the database was only busy, that is not necessary.");
             return List.of();
         }
     }

@@ -36,8 +36,8 @@ final class RoutingWatch implements Route {
                     + " and metrics miss their records. Without a TenantResolver, tenants also share their keys in Redis."
                     + " With idempotent.sql.group-reservations, a key can be reserved in the wrong database, so this node stops grouping."
                     + " Provide a TenantResolver and a bean of type io.idempotent.spi.TenantDatabases; see"
-                    + " docs/operations/multi-tenancy.md. A new resolver changes all keys, so deploy it when no retry is"
-                    + " pending");
+                    + " docs/operations/multi-tenancy.md#a-database-per-tenant. A new resolver changes all keys, so"
+                    + " deploy it when no retry is pending");
 
     private static final int MOST_CONNECTIONS = 1000;
 

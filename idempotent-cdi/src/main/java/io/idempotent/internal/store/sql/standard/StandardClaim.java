@@ -236,7 +236,7 @@ public class StandardClaim {
                 "operation '" + claim.reservation().origin().operation() + "'",
                 "a call counts as in progress, because the open transaction of a duplicate locks the key's old"
                         + " record. Under SKIP, neither call may run. End such transactions sooner, or use"
-                        + " REQUIRES_NEW"));
+                        + " REQUIRES_NEW if the method's writes may commit without its caller's"));
     }
 
     /** Lets a dialect decide about a row that could not be deleted. Returns empty if it leaves that to this class. */
