@@ -41,7 +41,7 @@ class HowToPagesTest {
     private void play(List<Page> pages, List<String> madeByServers, Play play) throws Exception {
         Thread thread = Thread.currentThread();
         ClassLoader tests = thread.getContextClassLoader();
-        Page ledger = Page.of("start/first-method.md", "Ledger");
+        Page ledger = Page.snippet("tutorial/Ledger");
         Page.Application types = Page.compiled(
                 folder, Stream.concat(Stream.of(ledger), pages.stream()).toArray(Page[]::new));
         thread.setContextClassLoader(types.loader());
@@ -88,8 +88,7 @@ class HowToPagesTest {
     @ParameterizedTest
     @DatabaseSource({"H2", "DERBY", "HSQLDB", "POSTGRESQL", "MARIADB"})
     void guidesLedger_createsItsTable_andKeepsItsRowsInASecondDeployment(TestDatabase database) throws Exception {
-        Class<?> ledger = Page.compiled(folder, Page.of("start/first-method.md", "Ledger"))
-                .type("Ledger");
+        Class<?> ledger = Page.compiled(folder, Page.snippet("tutorial/Ledger")).type("Ledger");
         Map<String, String> settings = Map.of("idempotent.datasource", "default");
         String url = database.newUrl();
 

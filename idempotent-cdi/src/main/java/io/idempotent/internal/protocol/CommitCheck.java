@@ -36,7 +36,7 @@ public final class CommitCheck {
     private static final String UNCONFIRMED =
             "the transaction manager reported a commit that the database does not confirm, for example because the"
                     + " connection broke or the pool is exhausted. A retry with the same key is safe, unless the operation"
-                    + " has RUN_AGAIN; see docs/special-cases/transactions.md#lost-commits.";
+                    + " has RUN_AGAIN; see docs/reference/transactions.md#lost-commits.";
 
     private final OutcomeRecorder recorder;
     private final Optional<Transaction> callers;

@@ -38,7 +38,7 @@ public final class CommitPoint {
                     + " The committed writes stay, and a duplicate does not run, but it gets no result. Move that commit"
                     + " into an interceptor with the priority PLATFORM_BEFORE + 100. Or, if a retry after a crash may"
                     + " write again, use RETRY, and end each transaction before the method returns"
-                    + " (docs/special-cases/transactions.md#a-transaction-that-you-commit-yourself).";
+                    + " (docs/reference/transactions.md#a-transaction-that-you-commit-yourself).";
 
     private final Supplier<Optional<Transaction>> transactions;
     private final OutcomeRecorder recorder;
@@ -115,7 +115,7 @@ public final class CommitPoint {
                             Message.TRANSACTION_NOT_RESUMED,
                             "its transaction was suspended and not resumed, as on some servers when the commit of a"
                                     + " REQUIRES_NEW method fails. The lease is not renewed any more; see"
-                                    + " docs/special-cases/platforms.md#special-cases-on-payara. Check the call's later"
+                                    + " docs/operations/platforms.md#special-cases-on-payara. Check the call's later"
                                     + " writes, which a retry can repeat.");
         }
     }

@@ -22,7 +22,7 @@ final class AnotherCallerAdvice {
                 .add("Everyone with the key then gets the result.");
         if (!servesClients && !definition.includePrincipal()) {
             text.add("If a webhook finishes a user's call, let its resource method respond with only a status"
-                    + " (docs/special-cases/replays.md#a-webhook-that-finishes-a-users-call).");
+                    + " (docs/reference/replays.md#a-webhook-that-finishes-a-users-call).");
         }
         if (servesClients && !definition.includePrincipal() && definition.anonymous() != AnonymousAccess.ALLOW) {
             text.add("If guests or a webhook retry a request, set anonymous = ALLOW.");

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * What a method's transaction stores of its response. {@link StorageRule} chooses the case, and the table in
- * {@code docs/special-cases/replays.md} has a row for each.
+ * {@code docs/reference/replays.md} has a row for each.
  */
 sealed interface Storage {
     /** Returns the response that the commit stores. */

@@ -69,7 +69,7 @@ class GuideIT extends WithBrowser {
 
     @Test
     void formWithAToken_placesEachOrderOnce_withRedisAndAfterItsLoss() throws Exception {
-        Page tokens = Page.of("start/tokens.md");
+        Page tokens = Page.of("tasks/browser.md");
         Page addingRedis = Page.of("operations/redis.md");
         int postgresPort = createDatabase(addingRedis);
         try (RedisProcess redis = RedisProcess.started();
@@ -79,7 +79,7 @@ class GuideIT extends WithBrowser {
                                 Libraries.ownAndRedisson(),
                                 settings -> settings.replace("6379", String.valueOf(redis.port())),
                                 Page.of("start/first-method.md"),
-                                tokens,
+                                Page.snippet("tutorial/OrderResource"),
                                 Page.ofSettings(addingRedis.blocks("properties").get(0))),
                         project,
                         "ledger/none",
@@ -151,11 +151,9 @@ class GuideIT extends WithBrowser {
         WebArchive war = libraries
                 .addTo(ShrinkWrap.create(WebArchive.class))
                 .addAsResource(new StringAsset(settings), TestArchives.SETTINGS)
-                .addAsResource(new StringAsset(String.join("", blocks("html", pages))), "order.html");
-        // A block without a package is an excerpt of an example.
-        List<String> sources = blocks("java", pages).stream()
-                .filter(block -> block.startsWith("package "))
-                .toList();
+                .addAsResource(new StringAsset(Page.source("docs/snippets/tutorial/order.html")), "order.html");
+        List<String> sources = new ArrayList<>(blocks("java", pages));
+        sources.addAll(blocks("java", Page.snippet("tutorial/Ledger"), Page.snippet("tutorial/LedgerResource")));
         compile(sources).forEach(type -> war.addAsResource(type.toFile(), "shop/" + type.getFileName()));
         return TestArchives.write(war, project.resolve("shop.war"));
     }

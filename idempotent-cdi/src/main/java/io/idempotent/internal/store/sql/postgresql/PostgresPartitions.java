@@ -18,7 +18,7 @@ import io.idempotent.internal.store.sql.statement.Sql.Locks;
  * other startup checks would not notice a missing partition, because they write only a few keys.
  */
 final class PostgresPartitions {
-    private static final String MANUAL = " (docs/special-cases/scaling.md#partitions).";
+    private static final String MANUAL = " (docs/operations/scaling.md#partitions).";
 
     /** So many digests are tried for each partition that a missing partition of the same size is certain to get one. */
     private static final int DIGESTS_PER_PARTITION = 32;

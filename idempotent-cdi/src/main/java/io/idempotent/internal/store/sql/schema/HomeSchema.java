@@ -157,7 +157,7 @@ public final class HomeSchema {
                         + " duplicate can run again. Either provide a TenantResolver and set " + SETTING
                         + " to one schema for all tenants, or route the datasource by tenant and provide TenantDatabases;"
                         + " records are not moved, see"
-                        + " docs/special-cases/database-notes.md#if-several-schemas-have-the-tables."
+                        + " docs/operations/multi-tenancy.md#if-several-schemas-have-the-tables."
                         + " If the other schemas belong to other"
                         + " applications, set it to this application's schema. Until then,"
                         + " idempotent.sql.group-reservations has no effect"));

@@ -39,7 +39,7 @@ final class ReservationProbe {
             return Optional.of(
                     "The database does not report the row that an insert has written, so that first calls would"
                             + " be taken for duplicates. Remove the trigger or rule that redirects inserts, and use declarative"
-                            + " partitions instead (docs/special-cases/scaling.md#partitions).");
+                            + " partitions instead (docs/operations/scaling.md#partitions).");
         }
         if (database.dialect().reserve(session, Probe.values(witness)) instanceof Insertion.Inserted) {
             return Optional.of("The database accepts the same key twice, so that duplicates would run. Give "

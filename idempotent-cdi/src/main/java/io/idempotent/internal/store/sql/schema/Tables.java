@@ -181,7 +181,7 @@ final class Tables {
                 && new Catalog(connection).hasNotNullColumn(catalog(), findSchema(), table)) {
             return List.of(table
                     + " is not read as a plain table: the catalog has its NOT NULL constraints, but a query does not."
-                    + " On Citus, leave it undistributed on the coordinator (docs/special-cases/scaling.md#citus)");
+                    + " On Citus, leave it undistributed on the coordinator (docs/operations/scaling.md#citus)");
         }
         return expected.stream()
                 .flatMap(column ->
