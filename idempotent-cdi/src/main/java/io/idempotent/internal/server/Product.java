@@ -35,13 +35,12 @@ public record Product(String name, String consequence) {
     /** Warns that the product lacks a class or member. The caller has already found that the product is present. */
     public void warnOfMissing(String missing) {
         if (REPORTED.add(this)) {
-            Warnings.log(
-                    new Problem(
-                            Message.NAME_MISSING_IN_PRODUCT,
-                            name,
-                            "this version has no " + missing + ", so " + consequence
-                                    + "; use a server version that docs/operations/servers.md lists, or a newer version"
-                                    + " of this library. Suppress this warning only if you do not use that feature"));
+            Warnings.log(new Problem(
+                    Message.NAME_MISSING_IN_PRODUCT,
+                    name,
+                    "this version has no " + missing + ", so " + consequence
+                            + "; use a server version that docs/operations/servers.md lists, or a newer version"
+                            + " of this library. Suppress this warning only if you do not use that feature"));
         }
     }
 

@@ -33,8 +33,9 @@ class FinalMethodTest {
     void finalMethod_isRejected() {
         assertThat(problems(Bean.class))
                 .extracting(Problem::toString)
-                .containsExactly("IDEMPOTENT-107 " + Bean.class.getName()
-                        + "#pay(String): a final method cannot be intercepted; remove 'final', or in Kotlin add 'open'");
+                .containsExactly(
+                        "IDEMPOTENT-107 " + Bean.class.getName()
+                                + "#pay(String): a final method cannot be intercepted; remove 'final', or in Kotlin add 'open'");
     }
 
     @Test

@@ -85,12 +85,11 @@ public final class DatabasePerTenant implements Databases {
     public List<Problem> problems() {
         List<Problem> problems = new ArrayList<>();
         if (!hasResolver) {
-            problems.add(
-                    new Problem(
-                            Message.NO_TENANT_RESOLVER,
-                            TenantDatabases.class.getName(),
-                            "needs a TenantResolver, which tells the library in whose database a call runs; let the same bean implement it"
-                                    + ". A new resolver changes all keys, so deploy it when no retry is pending"));
+            problems.add(new Problem(
+                    Message.NO_TENANT_RESOLVER,
+                    TenantDatabases.class.getName(),
+                    "needs a TenantResolver, which tells the library in whose database a call runs; let the same bean implement it"
+                            + ". A new resolver changes all keys, so deploy it when no retry is pending"));
         }
         if (settings.schemaName().isPresent()) {
             problems.add(new Problem(
