@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 import jakarta.ejb.ScheduleExpression;
 import jakarta.ejb.Timeout;
@@ -388,8 +389,8 @@ class PeriodTest {
 
         @Test
         void timersThatShareAKey_areRejected_unlikeOneThatReplacesAnother() {
-            Timer first = interval(Duration.ofHours(1));
-            Timer second = interval(Duration.ofHours(1));
+            Timer first = StubTimers.withInfo(interval(Duration.ofHours(1)), "north");
+            Timer second = StubTimers.withInfo(interval(Duration.ofHours(1)), "south");
             try (LogBook log = LogBook.open()) {
                 List.of(first, first, second, second).forEach(timer -> jobs.onSchedule("shared", timer));
                 assertThat(log.warnings()).isEmpty();
@@ -398,6 +399,32 @@ class PeriodTest {
                         .hasMessageContaining("IDEMPOTENT-445");
                 assertThat(log.warnings()).singleElement().asString().contains("IDEMPOTENT-445");
             }
+        }
+
+        @Test
+        void copyOfATimer_isTheSameJob() {
+            Timer hourly = interval(Duration.ofHours(1));
+            Timer first = StubTimers.withInfo(hourly, "north");
+            Timer copy = StubTimers.withInfo(hourly, "north");
+
+            List.of(first, copy, first, copy).forEach(timer -> jobs.onSchedule("copied", timer));
+            assertThat(RUNS).hasValue(1);
+        }
+
+        @Test
+        void calendarsWithOneKeyAndNoInfo_eachRunTheJob() {
+            List<Timer> timers = Stream.of(6, 18)
+                    .map(hour -> StubTimers.calendar(new ScheduleExpression().hour(hour), Duration.ofDays(1)))
+                    .map(timer -> StubTimers.withInfo(timer, null))
+                    .toList();
+
+            for (int tick = 0; tick < 4; tick++) {
+                jobs.onSchedule("twice a day", timers.get(tick % 2));
+                jobs.onSchedule("twice a day", timers.get(tick % 2));
+                TestRecords.letPass(Duration.ofHours(12));
+            }
+
+            assertThat(RUNS).hasValue(4);
         }
 
         @Test

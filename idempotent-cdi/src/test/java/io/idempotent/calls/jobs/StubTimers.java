@@ -11,6 +11,8 @@ import jakarta.ejb.NoMoreTimeoutsException;
 import jakarta.ejb.ScheduleExpression;
 import jakarta.ejb.Timer;
 
+import org.jspecify.annotations.Nullable;
+
 /** Creates EJB timers that report what a container reports during a timeout callback. */
 final class StubTimers {
     private StubTimers() {}
@@ -28,6 +30,18 @@ final class StubTimers {
         return of(times, () -> {
             throw new NoMoreTimeoutsException();
         });
+    }
+
+    /** Returns another timer with the same schedule, and with this info. */
+    static Timer withInfo(Timer timer, @Nullable String info) {
+        return (Timer) Proxy.newProxyInstance(
+                Timer.class.getClassLoader(),
+                new Class<?>[] {Timer.class},
+                (proxy, method, none) -> switch (method.getName()) {
+                    case "getInfo" -> info;
+                    case "hashCode" -> System.identityHashCode(proxy);
+                    default -> method.invoke(timer);
+                });
     }
 
     static Timer of(Optional<ScheduleExpression> times, Supplier<Long> remaining) {

@@ -13,11 +13,12 @@ import java.util.stream.Stream;
  * Records which timers have recently called one job on this node. It reveals two things that no scheduler reports:
  * that several timers share the job's key, and the interval of an EJB interval timer.
  *
- * @param timers the ids of the timers, the most recent first
+ * @param timer the id of the most recent timer
+ * @param jobs identifies the work of each timer, the most recent first. Several timers can have the same work
  * @param ticks the next ticks that the most recent timer has reported, the latest first, in nanoseconds
  */
-record TimerHistory(List<Integer> timers, List<Long> ticks) {
-    static final TimerHistory NONE = new TimerHistory(List.of(), List.of());
+record TimerHistory(int timer, List<Integer> jobs, List<Long> ticks) {
+    static final TimerHistory NONE = new TimerHistory(0, List.of(), List.of());
 
     /** Two reported times that differ by less than this are the same tick. */
     static final Duration JITTER = Duration.ofMillis(500);
@@ -26,10 +27,10 @@ record TimerHistory(List<Integer> timers, List<Long> ticks) {
     private static final int MAX_TICKS = 3;
 
     /** Returns the history after a call for which the given timer has reported its next tick. */
-    TimerHistory and(int timer, long next) {
-        List<Long> earlier = timers.indexOf(timer) == 0 ? ticks : List.of();
+    TimerHistory and(int caller, int job, long next) {
+        List<Long> earlier = caller == timer ? ticks : List.of();
         boolean isRetry = !earlier.isEmpty() && next - earlier.get(0) < JITTER.toNanos();
-        List<Integer> latestTimers = Stream.concat(Stream.of(timer), timers.stream())
+        List<Integer> latestJobs = Stream.concat(Stream.of(job), jobs.stream())
                 .distinct()
                 .limit(MAX_TIMERS)
                 .toList();
@@ -38,12 +39,12 @@ record TimerHistory(List<Integer> timers, List<Long> ticks) {
                 : Stream.concat(Stream.of(next), earlier.stream())
                         .limit(MAX_TICKS)
                         .toList();
-        return new TimerHistory(latestTimers, latestTicks);
+        return new TimerHistory(caller, latestJobs, latestTicks);
     }
 
-    /** Returns whether a timer calls again after another one has called. A timer that was replaced never does. */
-    boolean alternates(int timer) {
-        return timers.indexOf(timer) > 0;
+    /** Returns whether a job comes again after another one. That of a timer that was replaced never does. */
+    boolean alternates(int job) {
+        return jobs.indexOf(job) > 0;
     }
 
     /** Returns the shorter of the last two times between ticks, because a timer may have left a tick out. */

@@ -30,13 +30,16 @@ public record Schedule(
      * Identifies the timer that has made a call.
      *
      * @param id distinguishes the timer from the other timers of this node
+     * @param label is equal for timers of this node that the method can tell apart by their schedules at most. For an
+     *     EJB timer it stands for the info
      * @param declaration the timer's schedule as text, which is equal on all nodes that have the same schedule. It is
      *     empty if the scheduler does not expose the schedule, as for an EJB interval timer
      * @param askedAt when the scheduler was asked for the next tick, by this node's clock
      * @param clock the clock from which {@code askedAt} was read
      * @param isFragile whether the server deletes the timer if its calls fail
      */
-    public record Source(int id, String declaration, Instant askedAt, InstantSource clock, boolean isFragile) {
+    public record Source(
+            int id, int label, String declaration, Instant askedAt, InstantSource clock, boolean isFragile) {
         /** Returns how long ago the scheduler was asked for the next tick. */
         public Duration measureAge() {
             return Durations.longer(Duration.between(askedAt, clock.instant()), Duration.ZERO);
@@ -53,7 +56,12 @@ public record Schedule(
         Source timer = source.orElseThrow();
         Duration age = timer.measureAge();
         Source askedNow = new Source(
-                timer.id(), timer.declaration(), timer.askedAt().plus(age), timer.clock(), timer.isFragile());
+                timer.id(),
+                timer.label(),
+                timer.declaration(),
+                timer.askedAt().plus(age),
+                timer.clock(),
+                timer.isFragile());
         return new Schedule(untilNext.map(left -> left.minus(age)), interval, isCalendar, Optional.of(askedNow));
     }
 

@@ -71,7 +71,7 @@ class DriversTest {
     }
 
     private static Schedule tickOfFragileTimer() {
-        Schedule.Source timer = new Schedule.Source(1, "", Instant.EPOCH, InstantSource.fixed(Instant.EPOCH), true);
+        Schedule.Source timer = new Schedule.Source(1, 1, "", Instant.EPOCH, InstantSource.fixed(Instant.EPOCH), true);
         return new Schedule(Optional.of(Duration.ofSeconds(30)), Optional.empty(), true, Optional.of(timer));
     }
 

@@ -56,7 +56,7 @@ final class EjbTimers {
                     untilNext,
                     interval(times),
                     true,
-                    Optional.of(new Source(id(timer), declaration(times), now, clock, isFragile))));
+                    Optional.of(new Source(id(timer), label(timer), declaration(times), now, clock, isFragile))));
         }
         // Instead of throwing, some servers report zero for as long as a single-action timer runs.
         return Optional.of(new Schedule(
@@ -65,7 +65,7 @@ final class EjbTimers {
                 false,
                 untilNext
                         .filter(left -> !left.isZero())
-                        .map(left -> new Source(id(timer), "", now, clock, isFragile))));
+                        .map(left -> new Source(id(timer), label(timer), "", now, clock, isFragile))));
     }
 
     /**
@@ -145,6 +145,21 @@ final class EjbTimers {
             return timer.hashCode();
         } catch (RuntimeException stub) {
             return 0;
+        }
+    }
+
+    /** Returns the hash of the timer's info. If that may change when the server loads the info, the id takes its place. */
+    private static int label(Timer timer) {
+        try {
+            return switch (timer.getInfo()) {
+                case null -> 0;
+                case String text -> text.hashCode();
+                case Number number -> number.hashCode();
+                case Enum<?> constant -> constant.name().hashCode();
+                default -> id(timer);
+            };
+        } catch (RuntimeException stub) {
+            return id(timer);
         }
     }
 

@@ -94,7 +94,8 @@ final class QuarkusTriggers {
         // A trigger does not say which of several annotations has declared it, so its id becomes part of the text.
         String text = String.join(";", declared.stream().map(Declared::text).toList())
                 + (declared.size() > 1 ? ";" + id : "");
-        return schedule(declared, untilNext, Optional.of(new Source(id.hashCode(), text, now, clock, false)));
+        int label = declared.size() > 1 && declared.stream().allMatch(Declared::isCalendar) ? 0 : id.hashCode();
+        return schedule(declared, untilNext, Optional.of(new Source(id.hashCode(), label, text, now, clock, false)));
     }
 
     private static Schedule schedule(List<Declared> declared, Optional<Duration> untilNext, Optional<Source> source) {
