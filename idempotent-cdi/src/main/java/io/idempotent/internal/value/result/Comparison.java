@@ -79,6 +79,7 @@ public final class Comparison {
 
     private boolean metCopiedConstant;
     private boolean metEntity;
+    private boolean metTimestampAsDate;
     private boolean metInitializedField;
 
     Comparison() {
@@ -121,6 +122,11 @@ public final class Comparison {
      */
     boolean metInitializedField() {
         return metInitializedField;
+    }
+
+    /** Returns whether a {@code Timestamp} came back as a plain {@code Date}, which {@link TypedJson} may avoid. */
+    boolean metTimestampAsDate() {
+        return metTimestampAsDate;
     }
 
     /** Returns whether the result holds a JPA entity, which can still change at the commit. */
@@ -173,7 +179,9 @@ public final class Comparison {
         }
         if (isValue(first)) {
             if (isAltered(first, again)) {
-                deviations.add("a value" + describeMismatch(first, again));
+                boolean isTolerable = isTimestampAsDate(first, again);
+                metTimestampAsDate |= isTolerable;
+                (isTolerable ? doubts : deviations).add("a value" + describeMismatch(first, again));
             }
             return isSame(first, again) ? null : describeMismatch(first, again);
         }
@@ -186,6 +194,11 @@ public final class Comparison {
         return first.getClass().isArray() && first.getClass() == again.getClass()
                 ? compareArrays(first, again)
                 : compareFields(first, again);
+    }
+
+    /** Hibernate loads a {@code Date} attribute as a {@code Timestamp}, which a date format reads back as a {@code Date}. */
+    private static boolean isTimestampAsDate(Object first, Object again) {
+        return first.getClass().getName().equals("java.sql.Timestamp") && again.getClass() == Date.class;
     }
 
     private static boolean isAltered(Object first, Object again) {
