@@ -45,10 +45,15 @@ public final class ReachedCode {
      * implements {@code HttpBridge.classesUsedBy}.
      */
     public static Set<String> from(Class<?> type, Predicate<String> methods) {
-        return type.getClassLoader() == null ? Set.of() : new ReachedCode(type).collectFrom(methods);
+        return type.getClassLoader() == null ? Set.of() : new ReachedCode(type).collectFrom(methods, _ -> true);
     }
 
-    private Set<String> collectFrom(Predicate<String> methods) {
+    /** Does what {@link #from} does, but leaves out the methods of a new object that nobody is seen to call. */
+    static Set<String> calledFrom(Class<?> type, Predicate<String> methods) {
+        return new ReachedCode(type).collectFrom(methods, _ -> false);
+    }
+
+    private Set<String> collectFrom(Predicate<String> methods, Predicate<String> ofNewObjects) {
         Set<String> used = new HashSet<>();
         Set<ClassFile.Signature> seen = new HashSet<>();
         Deque<ClassFile.Code> open = new ArrayDeque<>(readCode(start.getName(), methods));
@@ -56,7 +61,7 @@ public final class ReachedCode {
             ClassFile.Code code = open.remove();
             if (seen.add(code.method())) {
                 used.addAll(code.others());
-                code.made().forEach(type -> open.addAll(readCode(type, any -> true)));
+                code.made().forEach(type -> open.addAll(readCode(type, ofNewObjects)));
                 Stream.concat(code.calls().stream(), code.superCalls().stream()).forEach(called -> {
                     used.add(called.owner());
                     open.addAll(readCode(called.owner(), called.name()::equals));

@@ -63,7 +63,7 @@ public record SeparateCommitCheck(DeployedApplication application, BeanMethod me
     private boolean usesLocalTransaction() {
         return method.calls()
                         .anyMatch(called -> called.owner().equals(FACTORY) && IN_TRANSACTION.contains(called.name()))
-                || ReachedCode.from(
+                || ReachedCode.calledFrom(
                                 method.method().getDeclaringClass(),
                                 method.method().getName()::equals)
                         .contains(LOCAL_TRANSACTION);
