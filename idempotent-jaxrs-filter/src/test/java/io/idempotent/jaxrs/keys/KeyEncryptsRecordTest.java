@@ -19,6 +19,7 @@ import java.util.UUID;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 
@@ -70,6 +71,12 @@ class KeyEncryptsRecordTest {
             return "x".repeat(length);
         }
 
+        @Transactional
+        @Idempotent(
+                name = "sign-up-line",
+                key = {"#{key}", "#{position}"})
+        public void addLine(String key, int position) {}
+
         static String issue() {
             return "api-key-" + UUID.randomUUID();
         }
@@ -108,6 +115,21 @@ class KeyEncryptsRecordTest {
         @Transactional
         public String joined(String password) {
             return accounts.signUp(password);
+        }
+
+        @POST
+        @Path("lines")
+        @Transactional
+        @Idempotent(name = "sign-up-lines")
+        public String withLines(@HeaderParam("Idempotency-Key") String key) {
+            return onlyLines(key);
+        }
+
+        @POST
+        @Path("only-lines")
+        public String onlyLines(@HeaderParam("Idempotency-Key") String key) {
+            accounts.addLine(key, 1);
+            return Accounts.issue();
         }
 
         @POST
@@ -166,6 +188,19 @@ class KeyEncryptsRecordTest {
 
         assertIsReplayedOnlyIfEqual(path, keys.get(0), issued.get(0));
         assertIsReplayedOnlyIfEqual(path, keys.get(1), issued.get(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lines, 2, 0", "only-lines, 1, 1"})
+    void headerKeyInAnExpression_isHiddenOnlyIfItEncryptsAnotherRecord(String path, int rows, int readable)
+            throws Exception {
+        String key = newKey(path);
+        assertThat(post(path, key, PASSWORD).statusCode()).isEqualTo(200);
+
+        assertThat(readRows())
+                .hasSize(rows)
+                .filteredOn(row -> row.getOrDefault("KEY_TEXT", "").contains(key))
+                .hasSize(readable);
     }
 
     @Test

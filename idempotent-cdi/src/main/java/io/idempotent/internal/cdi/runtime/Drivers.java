@@ -21,6 +21,7 @@ import io.idempotent.internal.feature.childkey.RepeatedRuns;
 import io.idempotent.internal.feature.datasource.SecondDatasource;
 import io.idempotent.internal.feature.http.EarlierRecords;
 import io.idempotent.internal.feature.http.EnclosedCalls;
+import io.idempotent.internal.feature.http.EnclosedKeyTexts;
 import io.idempotent.internal.feature.http.HttpDriver;
 import io.idempotent.internal.feature.http.KeyUseCheck;
 import io.idempotent.internal.feature.http.OverdueResponses;
@@ -146,6 +147,7 @@ public final class Drivers {
         admission = new HeldKeys(stack, admission);
         admission = jobs.oncePerTick(admission);
         admission = new KeyUseCheck(admission);
+        admission = new EnclosedKeyTexts(stack, admission);
         admission = new EnclosedCalls(stack, admission);
         admission = reporting.around(admission);
         admission = jobs.planned(admission);

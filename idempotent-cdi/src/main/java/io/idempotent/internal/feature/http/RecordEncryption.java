@@ -78,7 +78,7 @@ public record RecordEncryption(Settings.Records settings, Predicate<Operation> i
                 call.source());
     }
 
-    private static Call.Key withHashedText(Call.Key key) {
+    static Call.Key withHashedText(Call.Key key) {
         Origin origin = key.origin();
         Origin hashed = new Origin(origin.tenant(), origin.operation(), KeyText.hashed(origin.key()));
         return new Call.Key(key.digest(), hashed, key.usableUntil(), key.commitsAsync());

@@ -28,11 +28,13 @@ public final class KeyText {
         return HASHED + KeySecret.searchHash(key);
     }
 
+    public static boolean isHashed(String stored) {
+        return WITH_HASH.matcher(stored).matches();
+    }
+
     /** Returns the stored key text, or empty if the record holds a placeholder instead. */
     public static Optional<String> of(String stored) {
-        boolean isPlaceholder = stored.equals(NOT_STORED)
-                || stored.equals(ERASED)
-                || WITH_HASH.matcher(stored).matches();
+        boolean isPlaceholder = stored.equals(NOT_STORED) || stored.equals(ERASED) || isHashed(stored);
         return isPlaceholder ? Optional.empty() : Optional.of(stored);
     }
 }
