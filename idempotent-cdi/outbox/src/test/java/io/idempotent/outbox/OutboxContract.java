@@ -166,6 +166,28 @@ abstract class OutboxContract {
         assertThat(subscriber.deliveries()).containsExactly(new Delivery(id, "picked"));
     }
 
+    /** Every later release must deliver these rows: a new one, a failed one, and one that a dead node has picked. */
+    @Test
+    void rowsOf300_areDelivered() {
+        String insert =
+                "INSERT INTO " + TABLE + " (task_instance, task_name, task_data, added_at, execution_time, picked,"
+                        + " picked_by, last_heartbeat, last_failure, consecutive_failures, version)"
+                        + " VALUES (?, 'io.idempotent.outbox.Shop$Placed', ?, @, @, %s)";
+        Map<String, String> states = Map.of(
+                "new", "FALSE, NULL, NULL, NULL, NULL, 1",
+                "failed", "FALSE, NULL, NULL, @, 2, 5",
+                "picked", "TRUE, 'dead', @, NULL, NULL, 2");
+        states.forEach((id, state) -> execute(
+                insert.formatted(state).replace("@", "'2026-01-01 00:00:00'"),
+                id,
+                ("\1{\"order\":\"" + id + "\"}").getBytes(StandardCharsets.UTF_8)));
+
+        pending.awaitDelivery(LIMIT);
+        assertThat(subscriber.deliveries())
+                .containsExactlyInAnyOrderElementsOf(
+                        states.keySet().stream().map(id -> new Delivery(id, id)).toList());
+    }
+
     @Test
     void unreadableMessage_isKeptAndLoggedWithoutItsContent() {
         try (LogBook log = LogBook.ofAllLoggers()) {
@@ -266,9 +288,13 @@ abstract class OutboxContract {
     }
 
     private int update(String change, Object... values) {
+        return execute("UPDATE " + TABLE + " " + change, values);
+    }
+
+    private int execute(String sql, Object... values) {
         DataSource source = library.deployedStores().databases().getFirst().source();
         try (Connection connection = source.getConnection();
-                PreparedStatement update = connection.prepareStatement("UPDATE " + TABLE + " " + change)) {
+                PreparedStatement update = connection.prepareStatement(sql)) {
             for (int index = 0; index < values.length; index++) {
                 update.setObject(index + 1, values[index]);
             }

@@ -85,11 +85,15 @@ final class OutboxSchema {
         try {
             database.inAutoCommit(session -> {
                 try (Statement statement = session.connection().createStatement()) {
-                    return statement.execute("SELECT " + COLUMNS + " FROM " + table + " WHERE 1 = 0");
+                    // No row has this id. Without DELETE, for example, each message would be delivered for ever.
+                    String ofNoRow = " WHERE task_instance = ''";
+                    statement.execute("SELECT " + COLUMNS + " FROM " + table + ofNoRow);
+                    statement.execute("UPDATE " + table + " SET version = 0" + ofNoRow);
+                    return statement.execute("DELETE FROM " + table + ofNoRow);
                 }
             });
-        } catch (Exception unreadable) {
-            Exception cause = notCreated.orElse(unreadable);
+        } catch (Exception unusable) {
+            Exception cause = notCreated.orElse(unusable);
             throw new IllegalStateException(
                     "The outbox cannot use its table " + table + ". Create it with " + scriptPath()
                             + " from the outbox's jar, under that name, and grant SELECT, INSERT, UPDATE and DELETE. "

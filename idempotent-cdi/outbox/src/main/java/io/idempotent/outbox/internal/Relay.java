@@ -57,6 +57,7 @@ final class Relay {
                 .missedHeartbeatsLimit(HEARTBEATS_PER_LEASE)
                 .deleteUnresolvedAfter(NEVER)
                 .failureLogging(LogLevel.OFF, false)
+                .addSchedulerListener(new RelayFailures(table.name()))
                 // db-scheduler waits this long before it interrupts the handlers, and as long again afterwards.
                 .shutdownMaxWait(settings.shutdownTimeout().dividedBy(2));
         if (table.dialect().supportsSingleStatementLockAndFetch()) {
