@@ -66,7 +66,8 @@ class FullPoolIT {
         }
     }
 
-    private static GuaranteeWar newWar(ServerUnderTest server, Pool pool) {
+    private static GuaranteeWar newWar(ServerUnderTest server, Pool pool) throws SQLException {
+        new TaskTables(pool.url()).close();
         return new GuaranteeWar(server, pool)
                 .withTasks()
                 .withScenarios("tasks/ejb/Bursts.*")

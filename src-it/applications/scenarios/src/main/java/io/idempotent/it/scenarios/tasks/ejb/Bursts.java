@@ -22,7 +22,7 @@ import jakarta.ws.rs.QueryParam;
 import io.idempotent.Durability;
 import io.idempotent.Idempotent;
 
-/** Lets as many calls as the pool has connections enter their methods, before any of them reads an entity. */
+/** Lets as many calls as the pool has connections enter their methods, before any of them reads through JPA. */
 @Path("bursts")
 @Produces("text/plain")
 @ApplicationScoped
@@ -57,7 +57,7 @@ public class Bursts {
                 payload = {})
         public long reserve(String key, int pool) throws InterruptedException {
             awaitOthers("reserved", pool);
-            return countTasks();
+            return read();
         }
 
         @Idempotent(
@@ -66,7 +66,7 @@ public class Bursts {
                 durability = Durability.CLAIMED)
         public long claim(String key, int pool) throws InterruptedException {
             awaitOthers("claimed", pool);
-            return countTasks();
+            return read();
         }
 
         @Idempotent(
@@ -81,7 +81,7 @@ public class Bursts {
         @Idempotent(key = "#{key}")
         public long runApart(String key) throws InterruptedException {
             awaitOthers("inner", 2);
-            return countTasks();
+            return read();
         }
 
         /** The library may hold the other calls back, so the wait is limited, and then ends for all. */
@@ -93,7 +93,8 @@ public class Bursts {
             }
         }
 
-        private long countTasks() {
+        /** A native query would not do, because EclipseLink sends that through the transaction's connection. */
+        private long read() {
             return entities.createQuery("SELECT COUNT(t) FROM Task t", Long.class)
                     .getSingleResult();
         }
