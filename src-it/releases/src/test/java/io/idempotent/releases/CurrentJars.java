@@ -11,6 +11,8 @@ final class CurrentJars {
     static final Path CDI = jar("idempotent-cdi", "idempotent-cdi-VERSION.jar");
     static final Path TEST_KIT = jar("idempotent-cdi", "idempotent-cdi-VERSION-testkit.jar");
     static final Path JUNIT = jar("idempotent-cdi/junit", "idempotent-junit-VERSION.jar");
+    static final Path OUTBOX = jar("idempotent-cdi/outbox", "idempotent-outbox-VERSION.jar");
+    static final Path QUARKUS = jar("idempotent-cdi/quarkus", "idempotent-quarkus-VERSION.jar");
     static final Path JAXRS = jar("idempotent-jaxrs-filter", "idempotent-jaxrs-filter-VERSION.jar");
 
     private CurrentJars() {}

@@ -28,7 +28,13 @@ class ReleasedTypesTest {
     @Test
     void publicTypes_haveNoBreak() throws IOException {
         Api released = Api.parse(Files.readString(MODULE.resolve("api.txt")));
-        Api current = Api.of(CurrentJars.CDI, CurrentJars.TEST_KIT, CurrentJars.JUNIT, CurrentJars.JAXRS);
+        Api current = Api.of(
+                CurrentJars.CDI,
+                CurrentJars.TEST_KIT,
+                CurrentJars.JUNIT,
+                CurrentJars.OUTBOX,
+                CurrentJars.QUARKUS,
+                CurrentJars.JAXRS);
         Files.writeString(MODULE.resolve("target/api.txt"), current.text());
 
         assertThat(released.members()).hasSizeGreaterThan(100);
