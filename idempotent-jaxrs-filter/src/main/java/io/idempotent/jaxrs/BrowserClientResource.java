@@ -22,7 +22,7 @@ import jakarta.ws.rs.core.Response;
  * authentication applies as it does to any other resource.
  *
  * <p>A browser sends no bearer token when it loads the script. If your authentication cannot let that request through,
- * as under Quarkus's {@code deny-unannotated-endpoints}, use the npm package instead.
+ * for example because it denies every endpoint without an annotation, use the npm package instead.
  *
  * @since 1.6.0
  */

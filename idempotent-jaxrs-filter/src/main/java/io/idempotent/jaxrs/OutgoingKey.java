@@ -28,7 +28,7 @@ import io.idempotent.jaxrs.internal.client.CurrentKey;
  * avoid that, pass the key in a parameter with {@code @HeaderParam("Idempotency-Key")}, which needs neither this class
  * nor the filter.
  *
- * <p>On Quarkus, a {@code Uni} keeps the key. A {@code CompletionStage} with {@code @Retry} loses it after the first
+ * <p>With {@code @Retry}, a Mutiny {@code Uni} keeps the key. A {@code CompletionStage} can lose it after the first
  * try.
  *
  * <p>All requests within one {@code during} can get the same key. So give each transfer its own {@code during}, and

@@ -21,7 +21,7 @@ public final class RepeatedRuns {
     private static final int MOST_KEYS = 10_000;
     private static final String REMEDY = ", so its receiver can drop later runs as duplicates. Put what identifies the"
             + " work into the name, as in childKey(\"invoice-\" + id). Do not use the current time, or a retry takes"
-            + " effect twice. If the name identifies the work, suppress this check";
+            + " effect twice. The library cannot tell whether a name identifies the work, so then suppress this check";
 
     /** The first 64 bits of the child keys that successful runs of locks have used. */
     private final Set<Long> sent = Collections.newSetFromMap(LruMaps.create(MOST_KEYS));
