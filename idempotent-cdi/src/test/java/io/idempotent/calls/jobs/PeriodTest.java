@@ -412,6 +412,15 @@ class PeriodTest {
         }
 
         @Test
+        void timerThatIsReplacedByOneWithAnEarlierInfo_isAccepted() {
+            Stream.of("north", "south", "north")
+                    .map(info -> StubTimers.withInfo(interval(Duration.ofHours(1)), info))
+                    .forEach(timer -> jobs.onSchedule("replaced", timer));
+
+            assertThat(RUNS).hasValue(1);
+        }
+
+        @Test
         void calendarsWithOneKeyAndNoInfo_eachRunTheJob() {
             List<Timer> timers = Stream.of(6, 18)
                     .map(hour -> StubTimers.calendar(new ScheduleExpression().hour(hour), Duration.ofDays(1)))

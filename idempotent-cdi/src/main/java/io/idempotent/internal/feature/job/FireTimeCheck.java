@@ -50,7 +50,8 @@ public final class FireTimeCheck {
                 Message.SEVERAL_TIMERS,
                 "the method may serve several timers, but has no key, so only one of them runs in each period. Add a key that"
                         + " names the job, such as key = \"#{timer.info}\" with an info for each timer, or a constant"
-                        + " one if there is only one job and no info differs. Stop all nodes before you deploy a new key, or the job can run twice at once");
+                        + " one if there is only one job and no info differs. Stop all nodes before you deploy a new key,"
+                        + " or the job can run twice at once");
         List<String> times = SchedulerArguments.timesIn(keys, method.method());
         if (times.isEmpty()) {
             return;

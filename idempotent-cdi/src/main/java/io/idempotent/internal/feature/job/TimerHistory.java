@@ -13,12 +13,11 @@ import java.util.stream.Stream;
  * Records which timers have recently called one job on this node. It reveals two things that no scheduler reports:
  * that several timers share the job's key, and the interval of an EJB interval timer.
  *
- * @param timer the id of the most recent timer
- * @param jobs identifies the work of each timer, the most recent first. Several timers can have the same work
+ * @param timers the timers, the most recent first
  * @param ticks the next ticks that the most recent timer has reported, the latest first, in nanoseconds
  */
-record TimerHistory(int timer, List<Integer> jobs, List<Long> ticks) {
-    static final TimerHistory NONE = new TimerHistory(0, List.of(), List.of());
+record TimerHistory(List<Caller> timers, List<Long> ticks) {
+    static final TimerHistory NONE = new TimerHistory(List.of(), List.of());
 
     /** Two reported times that differ by less than this are the same tick. */
     static final Duration JITTER = Duration.ofMillis(500);
@@ -26,11 +25,14 @@ record TimerHistory(int timer, List<Integer> jobs, List<Long> ticks) {
     private static final int MAX_TIMERS = 16;
     private static final int MAX_TICKS = 3;
 
+    /** A timer with its id, and with a number that is equal for all timers of one job. */
+    record Caller(int id, int job) {}
+
     /** Returns the history after a call for which the given timer has reported its next tick. */
-    TimerHistory and(int caller, int job, long next) {
-        List<Long> earlier = caller == timer ? ticks : List.of();
+    TimerHistory and(Caller timer, long next) {
+        List<Long> earlier = timers.indexOf(timer) == 0 ? ticks : List.of();
         boolean isRetry = !earlier.isEmpty() && next - earlier.get(0) < JITTER.toNanos();
-        List<Integer> latestJobs = Stream.concat(Stream.of(job), jobs.stream())
+        List<Caller> latestTimers = Stream.concat(Stream.of(timer), timers.stream())
                 .distinct()
                 .limit(MAX_TIMERS)
                 .toList();
@@ -39,12 +41,13 @@ record TimerHistory(int timer, List<Integer> jobs, List<Long> ticks) {
                 : Stream.concat(Stream.of(next), earlier.stream())
                         .limit(MAX_TICKS)
                         .toList();
-        return new TimerHistory(caller, latestJobs, latestTicks);
+        return new TimerHistory(latestTimers, latestTicks);
     }
 
-    /** Returns whether a job comes again after another one. That of a timer that was replaced never does. */
-    boolean alternates(int job) {
-        return jobs.indexOf(job) > 0;
+    /** Returns whether a timer calls again after that of another job has called. A timer that was replaced never does. */
+    boolean alternates(Caller timer) {
+        List<Caller> since = timers.subList(0, Math.max(0, timers.indexOf(timer)));
+        return since.stream().anyMatch(other -> other.job() != timer.job());
     }
 
     /** Returns the shorter of the last two times between ticks, because a timer may have left a tick out. */
