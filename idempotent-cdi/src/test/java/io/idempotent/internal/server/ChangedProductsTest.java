@@ -80,6 +80,7 @@ class ChangedProductsTest {
                 public static Object transactionManager() { return new TransactionManager(); } \
                 public Object getTransaction() { return null; } }
             jakarta.ejb: interface Timer { default boolean isCalendarTimer() { return false; } \
+                default java.io.Serializable getInfo() { return null; } \
                 default long getTimeRemaining() { return 7_200_000; } }
             org.jboss.as.ejb3.timerservice: class TimerImpl implements jakarta.ejb.Timer { \
                 long intervalDuration = 3_600_000; }

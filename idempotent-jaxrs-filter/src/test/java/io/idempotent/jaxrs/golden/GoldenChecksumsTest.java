@@ -75,7 +75,11 @@ class GoldenChecksumsTest {
             entry("2.0.0", "71ee58ea2049e0437d642b04282c385be05253614c554f70f9f3ea68fdc169a6"),
             entry("2.0.0-encrypted", "f9d04e5a5b21f7940ef584687b15b7238a0ca861d736bcd71a345098297188f8"),
             entry("2.0.0-drafts", "17b745f00d19d3916daac0db601f9be22af27fd85b45ab5d54fa8d3e957e3bcc"),
-            entry("2.0.0-encrypted-xml", "7814308862ee3ab9fba500ad9ac31efe6649661ca54acc5647fcacefade15007"));
+            entry("2.0.0-encrypted-xml", "7814308862ee3ab9fba500ad9ac31efe6649661ca54acc5647fcacefade15007"),
+            entry("application-3.0", "a0e6d70fc0e0fc3e3fdd6b94ae6502482675eaa57173a72fa9e6775c5c231971"),
+            entry("3.0.0", "650ef7af4e7912b265e2597f610f38cc078675ef64329b5bc08d79ddbc6cc6e5"),
+            entry("3.0.0-encrypted", "d116587218c750998d63d4493234f256f872108daab4e1908728f2aceb8b4530"),
+            entry("3.0.0-drafts", "c76f9635c08b55d39b6a352c3de91f6c4e995ed789b096966ac9f7afb6b94a43"));
 
     @Test
     void noFile_isChangedOrRemoved() throws Exception {

@@ -71,6 +71,26 @@ final class Scenario {
         if (additions.contains("application-2.0")) {
             addResultsOfCallers();
         }
+        if (additions.contains("application-3.0")) {
+            addChildKeysOfHeaderKeys();
+            if (store != Store.REDIS) {
+                addDecisions();
+            }
+        }
+    }
+
+    private void addChildKeysOfHeaderKeys() {
+        firstRequests.add(post("cards/outage?on=true"));
+        firstRequests.add(keyed("cards/charge?cents=100", "card"));
+        firstRequests.add(post("cards/outage?on=false"));
+        laterRequests.add(keyed("cards/charge?cents=500", "card"));
+        laterRequests.add(keyed("cards/charge?cents=100", "card"));
+    }
+
+    private void addDecisions() {
+        firstRequests.add(post("cards/ask-again?who=ann"));
+        firstRequests.add(post("cards/ask-again?who=bob"));
+        laterRequests.add(post("cards/decisions"));
     }
 
     private void addResultsOfCallers() {
