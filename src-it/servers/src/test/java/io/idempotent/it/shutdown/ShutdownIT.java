@@ -5,6 +5,7 @@ package io.idempotent.it.shutdown;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import io.idempotent.it.server.HelidonServer;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.OpenLibertyServer;
 import io.idempotent.it.server.ServerProcess;
+import io.idempotent.testing.Eventually;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,7 +104,7 @@ class ShutdownIT {
         environment.put("IDEMPOTENT_SHUTDOWN_TIMEOUT", "PT1H");
         HeldRequests terminated;
         try (ServerProcess first = servers.apply("first")) {
-            first.start(environment, List.of(application));
+            start(first, environment, application);
             terminated = new HeldRequests(database, first, application, HeldRequests.Stop.SIGTERM);
             first.terminate();
             terminated.awaitShutdown();
@@ -112,7 +114,7 @@ class ShutdownIT {
             assertThat(first.log()).doesNotContainPattern("IDEMPOTENT-(364|366|542)");
         }
         try (ServerProcess second = servers.apply("second")) {
-            second.start(environment, List.of(application));
+            start(second, environment, application);
             terminated.assertReplayedBy(second);
             if (second instanceof DroppingServer server) {
                 HeldRequests undeployed = new HeldRequests(database, server, application, HeldRequests.Stop.UNDEPLOY);
@@ -123,6 +125,14 @@ class ShutdownIT {
                 server.deploy(application);
                 undeployed.assertReplayedBy(server);
             }
+        }
+    }
+
+    /** Helidon responds before Flyway has run. An early call would create tables, and Flyway demands an empty schema. */
+    private static void start(ServerProcess server, Map<String, String> environment, Deployment application) {
+        server.start(environment, List.of(application));
+        if (server instanceof HelidonServer) {
+            Eventually.holds(Duration.ofMinutes(2), () -> server.log().contains(" operations. Stores: "));
         }
     }
 }
