@@ -38,19 +38,24 @@ public final class PayaraCallbacks {
      */
     public static Optional<List<?>> list(Object transaction, String consequence) {
         try {
-            Object holder = transaction;
-            // A transaction with XA has handed its callbacks to another transaction manager.
+            Stream<?> callbacks = readCallbacks(transaction);
+            // A transaction that gets an XA connection hands its callbacks to another transaction manager, which also
+            // gets
+            // all later ones. But it retains them if its commit has begun, as when JPA's flush takes that connection.
             if (!(Boolean) Product.call(transaction, "isLocalTx")) {
                 Object xaState = Product.read(Product.read(transaction, "jtsTx"), "tranState");
-                holder = Product.read(xaState, "syncImpl");
+                callbacks = Stream.concat(callbacks, readCallbacks(Product.read(xaState, "syncImpl")));
             }
-            List<?> ordinary = (List<?>) Product.read(holder, "syncs");
-            List<?> interposed = (List<?>) Product.read(holder, "interposedSyncs");
-            return Optional.of(
-                    Stream.concat(ordinary.stream(), interposed.stream()).toList());
+            return Optional.of(callbacks.distinct().toList());
         } catch (ReflectiveOperationException | RuntimeException otherVersion) {
             new Product("Payara", consequence).warnOfMissing("readable callbacks in " + TRANSACTION);
             return Optional.empty();
         }
+    }
+
+    private static Stream<?> readCallbacks(Object holder) throws ReflectiveOperationException {
+        List<?> ordinary = (List<?>) Product.read(holder, "syncs");
+        List<?> interposed = (List<?>) Product.read(holder, "interposedSyncs");
+        return Stream.concat(ordinary.stream(), interposed.stream());
     }
 }
