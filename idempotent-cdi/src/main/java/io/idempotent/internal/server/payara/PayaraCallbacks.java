@@ -40,8 +40,8 @@ public final class PayaraCallbacks {
         try {
             Stream<?> callbacks = readCallbacks(transaction);
             // A transaction that gets an XA connection hands its callbacks to another transaction manager, which also
-            // gets
-            // all later ones. But it retains them if its commit has begun, as when JPA's flush takes that connection.
+            // gets all later ones. But it retains them if its commit has begun, as when JPA's flush takes that
+            // connection.
             if (!(Boolean) Product.call(transaction, "isLocalTx")) {
                 Object xaState = Product.read(Product.read(transaction, "jtsTx"), "tranState");
                 callbacks = Stream.concat(callbacks, readCallbacks(Product.read(xaState, "syncImpl")));
