@@ -170,7 +170,9 @@ class ShortRetentionTest {
             beforeCommit(registry, stall == Stall.FLUSH ? pause : () -> beforeCommit(registry, pause));
             return order.call();
         });
-        assertThat(stalled.await(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(stalled.await(60, TimeUnit.SECONDS))
+                .as(() -> "All first clicks reach " + stall + ": " + first)
+                .isTrue();
         List<Future<Long>> second = submit(clicks, order);
         assertThatThrownBy(() -> second.get(0).get(6, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
         release.countDown();

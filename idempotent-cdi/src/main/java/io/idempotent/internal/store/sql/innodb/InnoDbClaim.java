@@ -36,9 +36,10 @@ class InnoDbClaim extends StandardClaim {
 
     @Override
     protected boolean delete(Row row) throws SQLException {
-        if (row.state() == State.IN_PROGRESS) {
-            session.update(InnoDbDialect.ADD_EXPIRED_LEASE, row.asRead());
+        if (row.state() != State.IN_PROGRESS) {
+            return session.update(InnoDbDialect.DISCARD_ENDED, row.asRead()) == 1;
         }
+        session.update(InnoDbDialect.ADD_EXPIRED_LEASE, row.asRead());
         return super.delete(row);
     }
 

@@ -93,6 +93,17 @@ abstract class InnoDbDialect extends StandardDialect {
             INSERT IGNORE INTO {lease} (reservation_id, owner, lease_until) VALUES (:id, :owner, 0)""");
 
     /**
+     * The condition for a released or expired row, in a caller's transaction. Unlike <code>{absent}</code>, it does not
+     * mention the lease table. MySQL would lock a gap there even for a row that needs no lease, and every reserved call
+     * would wait for that transaction to insert its marker.
+     */
+    static final String ENDED = "(state IN ('R', 'C') OR (state = 'S' AND expires_at <= {now}))";
+
+    static final Sql DISCARD_ENDED = Sql.of(
+            Locks.ONE,
+            "DELETE FROM {reservation} WHERE id = :id AND owner = :owner AND attempt = :attempt AND " + ENDED);
+
+    /**
      * The reservation table with a hint to use the primary key. Without the hint, a small table would be scanned, which
      * locks all its rows.
      */
@@ -217,7 +228,8 @@ abstract class InnoDbDialect extends StandardDialect {
                                 InnoDbCompleter.SAME_RESULT,
                                 InnoDbCompleter.OWN_RESULTS,
                                 InnoDbBatch.CLOCK),
-                        List.of(COMPLETE_CLAIM, SET_RESULT, ADD_EXPIRED_LEASE, InnoDbBatch.READ, lockRow))
+                        List.of(ADD_EXPIRED_LEASE, DISCARD_ENDED),
+                        List.of(COMPLETE_CLAIM, SET_RESULT, InnoDbBatch.READ, lockRow))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -52,9 +52,7 @@ final class InnoDbTakeover {
                 doubt_at = NULL, doubt_reason = NULL, asked = 0, verdict_note = :note
             WHERE id = :id AND owner = :owner AND attempt = :attempt""";
 
-    /** Does not mention the lease table, in which MySQL would lock a gap even for a row that needs no lease. */
-    private static final Sql UPDATE_ENDED =
-            Sql.of(Locks.SEVERAL, UPDATE + " AND (state IN ('R', 'C') OR (state = 'S' AND expires_at <= {now}))");
+    private static final Sql UPDATE_ENDED = Sql.of(Locks.SEVERAL, UPDATE + " AND " + InnoDbDialect.ENDED);
 
     private static final Sql UPDATE_ABANDONED = Sql.of(Locks.SEVERAL, UPDATE + " AND {absent}");
 

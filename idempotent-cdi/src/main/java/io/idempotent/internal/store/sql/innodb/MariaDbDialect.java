@@ -50,6 +50,9 @@ public final class MariaDbDialect extends InnoDbDialect {
             MySqlClaim.INSERT,
             InnoDbRowClaims.SET_DIGEST_AND_RETIRE);
 
+    /** The statements with which a claim removes its key's old row. They wait a second for another transaction. */
+    private static final List<Sql> TAKEOVERS = List.of(ADD_EXPIRED_LEASE, SqlStatement.DISCARD, DISCARD_ENDED);
+
     private static final String SET_STATEMENT = "SET STATEMENT ";
 
     /**
@@ -98,9 +101,7 @@ public final class MariaDbDialect extends InnoDbDialect {
         if (CLAIMS.contains(statement)) {
             return withSettings("<<INSERTS_KEEP_ID:" + KEEP_ID + ">>" + lockWait("0"), statement.template());
         }
-        return statement.equals(ADD_EXPIRED_LEASE) || statement.equals(SqlStatement.DISCARD)
-                ? withSettings(lockWait("1"), statement.template())
-                : statement.template();
+        return TAKEOVERS.contains(statement) ? withSettings(lockWait("1"), statement.template()) : statement.template();
     }
 
     private static String lockWait(String seconds) {
