@@ -4,7 +4,6 @@ package io.idempotent.it.guarantee;
 
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +25,6 @@ import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerUnderTest;
 import io.idempotent.testing.Covering;
-import io.idempotent.testing.Eventually;
 import io.idempotent.testing.Soak;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -166,8 +164,7 @@ class DuplicateMomentsIT {
         server.start(
                 environment,
                 installations.stream().map(Installation::deployment).toList());
-        // Helidon responds before Flyway has run, which demands a schema without the tables of the entities.
-        Eventually.holds(Duration.ofMinutes(2), () -> server.log().contains(" operations. Stores: "));
+        server.awaitLibraryStart();
         List<String> breaches = new ArrayList<>();
         for (Installation installation : installations) {
             for (String breach : findBreaches(server, installation)) {

@@ -5,7 +5,6 @@ package io.idempotent.it.guarantee;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,7 +25,6 @@ import io.idempotent.it.server.Pool;
 import io.idempotent.it.server.QuarkusServer;
 import io.idempotent.it.server.ServerProcess;
 import io.idempotent.it.server.WildFlyServer;
-import io.idempotent.testing.Eventually;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,7 +42,6 @@ class TransactionEndsIT {
     private static final int SMALL_POOL = 2;
     private static final int PROGRAM_POOL = 20;
     private static final List<CallForm> WITHOUT_EJB = List.copyOf(EnumSet.complementOf(EnumSet.of(CallForm.EJB)));
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private final SoftAssertions softly = new SoftAssertions();
     private Path signals;
@@ -165,8 +162,7 @@ class TransactionEndsIT {
         environment.put("IDEMPOTENT_SHUTDOWN_TIMEOUT", "8s");
         environment.put("IDEMPOTENT_HTTP_ALLOW_ANONYMOUS", "true");
         server.start(environment, deployments);
-        // Helidon responds before Flyway has run, which demands a schema without the tables of the entities.
-        Eventually.holds(PATIENCE, () -> server.log().contains(" operations. Stores: "));
+        server.awaitLibraryStart();
     }
 
     private void endCommits(ServerProcess server, Http http, Pool pool) throws SQLException {

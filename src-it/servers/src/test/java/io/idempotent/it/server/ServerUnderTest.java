@@ -3,9 +3,12 @@
 package io.idempotent.it.server;
 
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
+import io.idempotent.testing.Eventually;
 
 /** A server that runs applications with the two jars. */
 public interface ServerUnderTest extends AutoCloseable {
@@ -23,6 +26,14 @@ public interface ServerUnderTest extends AutoCloseable {
      * @param deployments the applications to deploy
      */
     void start(Map<String, String> environment, List<Deployment> deployments);
+
+    /**
+     * Waits until the library has started. Helidon responds before that, and before Flyway has run. An early call would
+     * create tables there, and Flyway demands an empty schema.
+     */
+    default void awaitLibraryStart() {
+        Eventually.holds(Duration.ofMinutes(3), () -> log().contains(" operations. Stores: "));
+    }
 
     /** Returns the base URI of an application, which ends with a slash. */
     URI address(Deployment deployment);

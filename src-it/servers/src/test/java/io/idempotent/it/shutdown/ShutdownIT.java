@@ -5,7 +5,6 @@ package io.idempotent.it.shutdown;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +22,6 @@ import io.idempotent.it.server.HelidonServer;
 import io.idempotent.it.server.Http;
 import io.idempotent.it.server.OpenLibertyServer;
 import io.idempotent.it.server.ServerProcess;
-import io.idempotent.testing.Eventually;
 import io.idempotent.testing.RedisProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -128,11 +126,8 @@ class ShutdownIT {
         }
     }
 
-    /** Helidon responds before Flyway has run. An early call would create tables, and Flyway demands an empty schema. */
     private static void start(ServerProcess server, Map<String, String> environment, Deployment application) {
         server.start(environment, List.of(application));
-        if (server instanceof HelidonServer) {
-            Eventually.holds(Duration.ofMinutes(2), () -> server.log().contains(" operations. Stores: "));
-        }
+        server.awaitLibraryStart();
     }
 }
