@@ -150,8 +150,8 @@ final class CallOrigins {
             warnings.reject(
                     Message.RESOLVER_ROLLS_BACK,
                     "the PrincipalResolver has marked the caller's transaction for rollback, as an exception of an EJB"
-                            + " or a @Transactional bean does even if it is caught. Let that bean return no user for"
-                            + " a guest, or give it NOT_SUPPORTED");
+                            + " or a @Transactional bean does even if it is caught. Let that bean return no name for"
+                            + " an anonymous user, or give it NOT_SUPPORTED");
         }
         return reply;
     }

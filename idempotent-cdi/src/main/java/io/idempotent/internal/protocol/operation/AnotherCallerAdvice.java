@@ -25,7 +25,7 @@ final class AnotherCallerAdvice {
                     + " (docs/reference/replays.md#a-webhook-that-finishes-a-users-call).");
         }
         if (servesClients && !definition.includePrincipal() && definition.anonymous() != AnonymousAccess.ALLOW) {
-            text.add("If guests or a webhook retry a request, set anonymous = ALLOW.");
+            text.add("If anonymous users or a webhook retry a request, set anonymous = ALLOW.");
         }
         text.add("If you authenticate users yourself, name them with a PrincipalResolver bean.");
         if (!definition.hasKeysPerCaller()) {
