@@ -381,9 +381,25 @@ class LockProgressTest {
         whenAllAsk.take();
         List<Optional<Integer>> results = new ArrayList<>();
         for (int caller = 0; caller < race.callers(); caller++) {
-            results.add(outcomeOf(callers.get(caller), race.joined().includes(caller) && mayBeRejected));
+            try {
+                results.add(outcomeOf(callers.get(caller), race.joined().includes(caller) && mayBeRejected));
+            } catch (TransactionLostException lost) {
+                if (!hasMetAReinstatedRow(race, lost)) {
+                    throw lost;
+                }
+                results.add(Optional.empty());
+            }
         }
         return results;
+    }
+
+    /**
+     * On a busy machine, a waiter can block a reservation for so long that this reinstates the row. Another waiter that
+     * then locks the row is rolled back, as {@code ReservingHolderTest} shows.
+     */
+    private boolean hasMetAReinstatedRow(Race race, TransactionLostException lost) {
+        boolean isPossible = cluster.isInnoDb() && cluster.hasSnapshots() && race.joined() == Joined.MIXED;
+        return isPossible && String.valueOf(lost.getCause()).endsWith("The claim has locked the row of a running call");
     }
 
     /** Outside InnoDB, even the try to take the lock begins a snapshot. A node tries only if none of its calls has it. */
