@@ -47,25 +47,6 @@ import io.idempotent.OperationInProgressException;
  */
 @WebServlet("/order")
 public class OrderServlet extends HttpServlet {
-    private static final String PAGE = """
-            <!DOCTYPE html>
-            <html lang="en">
-            <meta charset="utf-8">
-            <meta name="viewport" content="width=device-width, initial-scale=1">
-            <title>Order with a servlet</title>
-            <link rel="stylesheet" href="shop.css">
-            <nav><a href="index.html">Shop</a> <a href="orders.xhtml">Your orders</a></nav>
-            <h1>Order with a servlet</h1>
-            <form method="post" action="order?submit" autocomplete="off">
-              <input type="hidden" name="formId" value="%s">
-              <label>Article <input name="article" value="%s" maxlength="60" required></label>
-              <label>Amount <input name="amount" value="%s" type="number" min="1" required></label>
-              <button>Order</button>
-              <p class="problem" role="alert">%s</p>
-            </form>
-            <script src="idempotent/form.js"></script>
-            """;
-
     @Inject
     Orders orders;
 
@@ -111,9 +92,26 @@ public class OrderServlet extends HttpServlet {
 
     private void showForm(HttpServletResponse response, String article, String amount, String message)
             throws IOException {
+        String page = """
+                <!DOCTYPE html>
+                <html lang="en">
+                <meta charset="utf-8">
+                <meta name="viewport" content="width=device-width, initial-scale=1">
+                <title>Order with a servlet</title>
+                <link rel="stylesheet" href="shop.css">
+                <nav><a href="index.html">Shop</a> <a href="orders.xhtml">Your orders</a></nav>
+                <h1>Order with a servlet</h1>
+                <form method="post" action="order?submit" autocomplete="off">
+                  <input type="hidden" name="formId" value="%s">
+                  <label>Article <input name="article" value="%s" maxlength="60" required></label>
+                  <label>Amount <input name="amount" value="%s" type="number" min="1" required></label>
+                  <button>Order</button>
+                  <p class="problem" role="alert">%s</p>
+                </form>
+                <script src="idempotent/form.js"></script>
+                """.formatted(form.getHiddenField(), escape(article), escape(amount), escape(message));
         response.setContentType("text/html; charset=UTF-8");
-        response.getWriter()
-                .print(PAGE.formatted(form.getHiddenField(), escape(article), escape(amount), escape(message)));
+        response.getWriter().print(page);
     }
 
     private static String escape(String text) {
