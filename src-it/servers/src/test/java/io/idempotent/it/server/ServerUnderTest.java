@@ -32,7 +32,7 @@ public interface ServerUnderTest extends AutoCloseable {
      * create tables there, and Flyway demands an empty schema.
      */
     default void awaitLibraryStart() {
-        Eventually.holds(Duration.ofMinutes(3), () -> log().contains(" operations. Stores: "));
+        Eventually.holds(Duration.ofMinutes(3), () -> log().contains(". Stores: "));
     }
 
     /** Returns the base URI of an application, which ends with a slash. */
