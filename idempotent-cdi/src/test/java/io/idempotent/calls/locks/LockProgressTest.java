@@ -18,7 +18,10 @@ import io.idempotent.OperationInProgressException;
 import io.idempotent.TransactionLostException;
 import io.idempotent.testing.Covering;
 import io.idempotent.testing.DatabaseSource;
+import io.idempotent.testing.LogBook;
 import io.idempotent.testing.TestDatabase;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -68,6 +71,7 @@ class LockProgressTest {
     Cluster.Setup setup;
 
     private Cluster cluster;
+    private LogBook log;
 
     /** Which callers have begun a transaction before they ask. The others get one of their own. */
     enum Joined {
@@ -112,6 +116,16 @@ class LockProgressTest {
     @AfterParameterizedClassInvocation(injectArguments = false)
     void stop() {
         cluster.close();
+    }
+
+    @BeforeEach
+    void openLog() {
+        log = LogBook.open();
+    }
+
+    @AfterEach
+    void closeLog() {
+        log.close();
     }
 
     static List<Race> races() {
@@ -381,25 +395,9 @@ class LockProgressTest {
         whenAllAsk.take();
         List<Optional<Integer>> results = new ArrayList<>();
         for (int caller = 0; caller < race.callers(); caller++) {
-            try {
-                results.add(outcomeOf(callers.get(caller), race.joined().includes(caller) && mayBeRejected));
-            } catch (TransactionLostException lost) {
-                if (!hasMetAReinstatedRow(race, lost)) {
-                    throw lost;
-                }
-                results.add(Optional.empty());
-            }
+            results.add(outcomeOf(callers.get(caller), race.joined().includes(caller) && mayBeRejected));
         }
         return results;
-    }
-
-    /**
-     * On a busy machine, a waiter can block a reservation for so long that this reinstates the row. Another waiter that
-     * then locks the row is rolled back, as {@code ReservingHolderTest} shows.
-     */
-    private boolean hasMetAReinstatedRow(Race race, TransactionLostException lost) {
-        boolean isPossible = cluster.isInnoDb() && cluster.hasSnapshots() && race.joined() == Joined.MIXED;
-        return isPossible && String.valueOf(lost.getCause()).endsWith("The claim has locked the row of a running call");
     }
 
     /** Outside InnoDB, even the try to take the lock begins a snapshot. A node tries only if none of its calls has it. */
@@ -422,10 +420,24 @@ class LockProgressTest {
         return cluster.hasSnapshots() && (mayAbort || !cluster.isInnoDb());
     }
 
+    /**
+     * On a busy machine, a waiter can block a reservation for so long that this reinstates the row. Another waiter that
+     * then locks the row is rolled back, as {@code ReservingHolderTest} shows. That counts only if this case has logged
+     * a reinstatement.
+     */
+    private boolean hasMetAReinstatedRow(TransactionLostException lost) {
+        return cluster.hasSnapshots()
+                && String.valueOf(lost.getCause()).endsWith("The claim has locked the row of a running call")
+                && log.said().stream().anyMatch(line -> line.contains("the row is reinstated"));
+    }
+
     private <T> Optional<T> outcomeOf(Caller<T> caller, boolean mayBeRejected) throws Exception {
         try {
             return Optional.of(caller.get());
         } catch (TransactionLostException rejected) {
+            if (hasMetAReinstatedRow(rejected)) {
+                return Optional.empty();
+            }
             if (!mayBeRejected) {
                 throw rejected;
             }

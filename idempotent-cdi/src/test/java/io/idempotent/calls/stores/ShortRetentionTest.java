@@ -27,6 +27,7 @@ import io.idempotent.IdempotentOperation;
 import io.idempotent.KeyPart;
 import io.idempotent.WhenInProgress;
 import io.idempotent.calls.Ledger;
+import io.idempotent.calls.OuterTransaction;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.DatabaseSource;
 import io.idempotent.testing.Eventually;
@@ -78,14 +79,6 @@ class ShortRetentionTest {
         }
     }
 
-    @ApplicationScoped
-    static class Caller {
-        @Transactional
-        public Long inTransaction(Callable<Long> call) throws Exception {
-            return call.call();
-        }
-    }
-
     @AfterEach
     void stop() {
         threads.shutdownNow();
@@ -97,7 +90,7 @@ class ShortRetentionTest {
 
     private static List<Click> clicks(Application application, long article) {
         Orders orders = application.bean(Orders.class);
-        Caller caller = application.bean(Caller.class);
+        OuterTransaction outer = application.bean(OuterTransaction.class);
         IdempotentOperation<Long> built = application
                 .bean(Idempotency.class)
                 .operation("built", Long.class)
@@ -107,7 +100,7 @@ class ShortRetentionTest {
                 .build();
         return List.of(
                 work -> orders.declared(form(article), work),
-                work -> caller.inTransaction(() -> orders.declared(form(article + 1), work)),
+                work -> outer.within(() -> orders.declared(form(article + 1), work)),
                 work -> orders.configured(form(article), work),
                 work -> built.key(KeyPart.content(form(article))).call(work));
     }
@@ -217,7 +210,7 @@ class ShortRetentionTest {
                 settings.put("idempotent.redis.address", redis.address());
             }
             try (Application application =
-                    Application.start(database, settings, Orders.class, Caller.class, Ledger.class)) {
+                    Application.start(database, settings, Orders.class, OuterTransaction.class, Ledger.class)) {
                 application.execute(Ledger.table(database));
                 test.accept(application);
             }

@@ -38,6 +38,7 @@ import io.idempotent.TransactionLostException;
 import io.idempotent.calls.BookingService;
 import io.idempotent.calls.Ledger;
 import io.idempotent.calls.Nesting;
+import io.idempotent.calls.OuterTransaction;
 import io.idempotent.calls.Receipt;
 import io.idempotent.calls.Steps;
 import io.idempotent.testing.Application;
@@ -68,7 +69,7 @@ class JoinedCallsTest {
 
     /** Ordinary code that calls idempotent methods within its own transaction. */
     @ApplicationScoped
-    public static class Facade {
+    public static class Facade extends OuterTransaction {
         @Inject
         BookingService desk;
 
@@ -81,11 +82,6 @@ class JoinedCallsTest {
                 ledger.rows(order);
             }
             return desk.book(order, BigDecimal.ONE);
-        }
-
-        @Transactional(rollbackOn = Exception.class)
-        public <T> T within(Callable<T> work) throws Exception {
-            return work.call();
         }
 
         @Transactional(value = TxType.REQUIRES_NEW, rollbackOn = Exception.class)

@@ -4,15 +4,12 @@ package io.idempotent.calls.transactions;
 
 import java.math.BigDecimal;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.transaction.Transactional;
 
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
 import io.idempotent.calls.BookingService;
 import io.idempotent.calls.Ledger;
+import io.idempotent.calls.OuterTransaction;
 import io.idempotent.calls.Steps;
 import io.idempotent.testing.Application;
 import io.idempotent.testing.DatabaseSource;
@@ -33,14 +30,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 class OpenTakeoverTest {
     private static final String ABANDON =
             "UPDATE idempotency_reservation SET state = 'P', result = NULL, lease_until = 1";
-
-    @ApplicationScoped
-    static class Caller {
-        @Transactional(rollbackOn = Exception.class)
-        public <T> T inTransaction(Callable<T> work) throws Exception {
-            return work.call();
-        }
-    }
 
     enum OldRecord {
         EXPIRED,
@@ -66,7 +55,7 @@ class OpenTakeoverTest {
                 desk.book(another, BigDecimal.ONE);
                 makeOld(application, old);
 
-                application.bean(Caller.class).inTransaction(() -> {
+                application.bean(OuterTransaction.class).within(() -> {
                     desk.book(taken, BigDecimal.ONE);
                     assertThat(other.begins(() -> desk.book(another, BigDecimal.ONE)))
                             .as(another)
@@ -97,7 +86,7 @@ class OpenTakeoverTest {
                 database,
                 JtaServer.isolatedPool(database.newUrl(), 10, isolation),
                 Map.of("idempotent.datasource", "default"),
-                Caller.class,
+                OuterTransaction.class,
                 BookingService.class,
                 Ledger.class,
                 Steps.class);

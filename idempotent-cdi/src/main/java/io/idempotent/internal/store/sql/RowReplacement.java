@@ -20,6 +20,8 @@ import io.idempotent.spi.Digest;
  * last resort, because a node that remembers the row as retired could lock it while the reservation runs.
  */
 final class RowReplacement {
+    private static final System.Logger LOG = System.getLogger("io.idempotent");
+
     /** A waiting claim that has locked a free row's index entry takes the row well within this time. */
     private static final Duration PATIENCE = Duration.ofMillis(500);
 
@@ -90,7 +92,11 @@ final class RowReplacement {
 
     private boolean reinstate(Row row) throws Exception {
         Optional<RowClaims> claims = database.dialect().rowClaims();
-        return claims.isPresent()
+        boolean isReinstated = claims.isPresent()
                 && database.inNewTransaction(session -> claims.get().reinstate(session, row));
+        if (isReinstated) {
+            LOG.log(System.Logger.Level.DEBUG, "An open transaction has blocked a free row, so the row is reinstated");
+        }
+        return isReinstated;
     }
 }

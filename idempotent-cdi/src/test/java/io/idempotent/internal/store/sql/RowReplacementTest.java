@@ -2,6 +2,7 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.internal.store.sql;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,6 +15,7 @@ import io.idempotent.spi.Completion;
 import io.idempotent.spi.Digest;
 import io.idempotent.spi.Hold;
 import io.idempotent.testing.JtaServer;
+import io.idempotent.testing.LogBook;
 import io.idempotent.testing.OnDatabases;
 import io.idempotent.testing.TestDatabase;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,9 +61,17 @@ class RowReplacementTest extends AbstractSqlTest {
             }
         };
 
-        Hold next = hold(new SqlStore(fixture.database(transactions)).acquire(reservation(digest)));
+        Hold next;
+        List<String> logged;
+        try (LogBook log = LogBook.open()) {
+            next = hold(new SqlStore(fixture.database(transactions)).acquire(reservation(digest)));
+            logged = log.said();
+        }
 
         end.run();
+        assertThat(logged)
+                .filteredOn(line -> line.contains("the row is reinstated"))
+                .hasSize(endsSoon ? 0 : 1);
         assertThat(FencingToken.of(next).row() != FencingToken.of(earlier).row())
                 .isEqualTo(endsSoon);
         assertThat(next.fence().orElseThrow()).isGreaterThan(earlier.fence().orElseThrow());

@@ -93,15 +93,13 @@ abstract class InnoDbDialect extends StandardDialect {
             INSERT IGNORE INTO {lease} (reservation_id, owner, lease_until) VALUES (:id, :owner, 0)""");
 
     /**
-     * The condition for a released or expired row, in a caller's transaction. Unlike <code>{absent}</code>, it does not
-     * mention the lease table. MySQL would lock a gap there even for a row that needs no lease, and every reserved call
-     * would wait for that transaction to insert its marker.
+     * Deletes a released or expired row in a caller's transaction. It avoids <code>{absent}</code>, which mentions the
+     * lease table. MySQL would lock a gap there even for a row that needs no lease, and every reserved call would wait
+     * for that transaction to insert its marker.
      */
-    static final String ENDED = "(state IN ('R', 'C') OR (state = 'S' AND expires_at <= {now}))";
-
     static final Sql DISCARD_ENDED = Sql.of(
             Locks.ONE,
-            "DELETE FROM {reservation} WHERE id = :id AND owner = :owner AND attempt = :attempt AND " + ENDED);
+            "DELETE FROM {reservation} WHERE id = :id AND owner = :owner AND attempt = :attempt AND {ended}");
 
     /**
      * The reservation table with a hint to use the primary key. Without the hint, a small table would be scanned, which

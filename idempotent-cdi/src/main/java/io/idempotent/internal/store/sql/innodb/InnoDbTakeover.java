@@ -52,7 +52,8 @@ final class InnoDbTakeover {
                 doubt_at = NULL, doubt_reason = NULL, asked = 0, verdict_note = :note
             WHERE id = :id AND owner = :owner AND attempt = :attempt""";
 
-    private static final Sql UPDATE_ENDED = Sql.of(Locks.SEVERAL, UPDATE + " AND " + InnoDbDialect.ENDED);
+    /** Does not mention the lease table; {@link InnoDbDialect#DISCARD_ENDED} gives the reason. */
+    private static final Sql UPDATE_ENDED = Sql.of(Locks.SEVERAL, UPDATE + " AND {ended}");
 
     private static final Sql UPDATE_ABANDONED = Sql.of(Locks.SEVERAL, UPDATE + " AND {absent}");
 

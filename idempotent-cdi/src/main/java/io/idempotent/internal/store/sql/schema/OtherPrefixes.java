@@ -121,8 +121,7 @@ final class OtherPrefixes {
     private static Set<String> readNamesInUse(Session session, TableNames names) throws SQLException {
         Sql records = Sql.of(
                 Sql.Locks.NONE,
-                "SELECT operation, CASE WHEN state IN ('R', 'C') OR (state = 'S' AND expires_at <= {now}) THEN 0 ELSE 1 END"
-                        + " FROM " + names.of(names.reservation())
+                "SELECT operation, CASE WHEN {ended} THEN 0 ELSE 1 END FROM " + names.of(names.reservation())
                         + " ORDER BY id DESC {limit}");
         Sql series = Sql.of(
                 Sql.Locks.NONE,

@@ -224,14 +224,14 @@ public enum SqlStatement implements Sql {
      */
     public static final String UNFINISHED = "state NOT IN ('S', 'C', 'R', 'D')";
 
+    /** The condition for a row that is released or past its retention. */
+    private static final String ENDED = "(state IN ('R', 'C') OR (state = 'S' AND expires_at <= {now}))";
+
     /**
-     * The condition for a row that a new attempt may take over. Such a row is released or past its retention. Or its
-     * original and renewed leases have expired, and its call may run again without a check of whether it took effect.
+     * The condition for a row that a new attempt may take over. Such a row has ended. Or its original and renewed
+     * leases have expired, and its call may run again without a check of whether it took effect.
      */
-    static final String ABSENT = """
-            (state IN ('R', 'C')
-             OR (state = 'S' AND expires_at <= {now})
-             OR (recovery IN ('A', 'K') AND {lease_expired}))""";
+    static final String ABSENT = "({ended} OR (recovery IN ('A', 'K') AND {lease_expired}))";
 
     /** The SET clause that gives a free row to a new attempt. */
     private static final String TAKEN_OVER = """
@@ -273,6 +273,7 @@ public enum SqlStatement implements Sql {
                     "completed_expiry",
                     "LEAST(GREATEST(expires_at, {present} + :retention), {present} + :max_retention)"),
             Map.entry("taken_over", TAKEN_OVER),
+            Map.entry("ended", ENDED),
             Map.entry("absent", ABSENT),
             Map.entry("released", RELEASED),
             Map.entry("lease_expired", LEASE_EXPIRED),
