@@ -13,7 +13,8 @@ import org.assertj.core.api.SoftAssertions;
 
 /** Checks what the default rules for rollbacks and waiting need from a server: its transactions, its EJBs and its threads. */
 final class DefaultRules {
-    private static final int MOST_WAITING = 64;
+    private static final int MOST_WAITING_PLATFORM_THREADS = 64;
+    private static final int MOST_WAITING_VIRTUAL_THREADS = 1000;
     private static final int SURPLUS = 4;
 
     private final Http http;
@@ -84,11 +85,12 @@ final class DefaultRules {
     private void flood() throws InterruptedException {
         Map<String, String> key = Map.of("Idempotency-Key", UUID.randomUUID().toString());
         var first = http.callLater("defaults/held", key);
-        http.get("defaults/entered");
+        boolean isVirtual = http.get("defaults/entered").equals("virtual");
+        int mostWaiting = isVirtual ? MOST_WAITING_VIRTUAL_THREADS : MOST_WAITING_PLATFORM_THREADS;
         CountDownLatch rejected = new CountDownLatch(SURPLUS);
         var duplicates = Stream.generate(() ->
                         http.callLater("defaults/held", key).whenComplete((response, failure) -> rejected.countDown()))
-                .limit(MOST_WAITING + SURPLUS)
+                .limit(mostWaiting + SURPLUS)
                 .toList();
         rejected.await();
         http.call("defaults/release");

@@ -101,10 +101,14 @@ public class DefaultsResource {
         return String.valueOf(released.await(2, TimeUnit.MINUTES));
     }
 
+    /** Waits for a call of {@link #held}, and returns the kind of the server's request threads. */
     @GET
     @Path("entered")
     public String entered() throws InterruptedException {
-        return String.valueOf(entered.await(2, TimeUnit.MINUTES));
+        if (!entered.await(2, TimeUnit.MINUTES)) {
+            throw new IllegalStateException("No call has entered");
+        }
+        return Thread.currentThread().isVirtual() ? "virtual" : "platform";
     }
 
     @POST
