@@ -441,6 +441,20 @@ public abstract class ServerSuite implements Reported {
 
     @Test
     @Order(3)
+    @DisplayName("an executor's tasks after the commit")
+    void tasksOfAnExecutor_shareNoConnection() {
+        String key = fresh();
+
+        assertThat(http().call("after-commit/" + key + "/together").statusCode())
+                .isEqualTo(204);
+
+        Eventually.holds(PATIENCE, () -> http().effects(key + "-ended") > 0);
+        assertEffects(key, 1);
+        assertEffects(key + "-failed", 0);
+    }
+
+    @Test
+    @Order(3)
     @DisplayName("observer of its own bean's event")
     void ownEvent() {
         String key = fresh();

@@ -2,7 +2,11 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios;
 
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
@@ -30,6 +34,9 @@ public class AfterCommitResource {
     Effects effects;
 
     @Inject
+    Database database;
+
+    @Inject
     Instance<Executor> executors;
 
     @POST
@@ -47,6 +54,42 @@ public class AfterCommitResource {
         effects.add(key);
         if (fails) {
             throw new InternalServerErrorException();
+        }
+    }
+
+    /** Starts two tasks. One fails in its transaction, while the other has written and keeps its connection open. */
+    @POST
+    @Path("together")
+    @Transactional
+    public void startTwoTasks(@PathParam("key") String key) {
+        Executor executor = findExecutor();
+        CompletableFuture<Void> written = new CompletableFuture<Void>().orTimeout(1, TimeUnit.MINUTES);
+        afterCommit.run(() -> {
+            Runnable failing = () -> {
+                written.join();
+                effects.addInTransaction(key + "-failed", AfterCommitResource::fail);
+            };
+            CompletableFuture<Void> failed = CompletableFuture.runAsync(failing, executor);
+            executor.execute(() -> {
+                try {
+                    effects.addInTransaction(
+                            key,
+                            () -> withOpenConnection(() -> {
+                                written.complete(null);
+                                failed.exceptionally(planned -> null).join();
+                            }));
+                } finally {
+                    effects.addAlone(key + "-ended");
+                }
+            });
+        });
+    }
+
+    private void withOpenConnection(Runnable work) {
+        try (Connection _ = database.connection()) {
+            work.run();
+        } catch (SQLException failure) {
+            throw new IllegalStateException(failure);
         }
     }
 
