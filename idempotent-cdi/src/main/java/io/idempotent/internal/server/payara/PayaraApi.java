@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -108,16 +109,15 @@ public final class PayaraApi {
     }
 
     /**
-     * Returns a value for {@link #handler} that makes the server use the given list as the component's open
-     * connections.
+     * Returns a value for {@link #handler} that makes the server ask the supplier for the component's open connections.
      */
-    Object handlerOf(List<Object> open) {
+    Object handlerOf(Supplier<List<Object>> open) {
         Class<?> type = handler.getter().getReturnType();
         return Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},
                 (proxy, method, arguments) ->
-                        method.getDeclaringClass() == Object.class ? method.invoke(this, arguments) : open);
+                        method.getDeclaringClass() == Object.class ? method.invoke(this, arguments) : open.get());
     }
 
     private static @Nullable Object call(Method method, Object target, @Nullable Object... arguments) {

@@ -11,9 +11,6 @@ import io.idempotent.internal.support.settings.ServerLookup;
  * one when a managed thread or the startup of CDI uses a datasource, and never remove it. Its key holds the thread or the
  * bean manager, and so keeps an undeployed application in memory. On other servers this class does nothing.
  *
- * <p>Giving a thread its own list with {@link PayaraApi#handlerOf} would be wrong. The threads and tasks that it starts
- * would inherit that list, and a transaction of one would then enlist the connections of another.
- *
  * <p>Products: Payara 7.2026, GlassFish 8.0. Test: {@code RedeployIT}.
  */
 public final class PayaraConnectionLists {
