@@ -4,6 +4,7 @@ package io.idempotent.it.scenarios;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -57,40 +58,45 @@ public class AfterCommitResource {
         }
     }
 
-    /** Starts two tasks. One fails in its transaction, while the other has written and keeps its connection open. */
+    /** Starts two tasks. One writes without a transaction, while the other is in a transaction that then rolls back. */
     @POST
     @Path("together")
     @Transactional
     public void startTwoTasks(@PathParam("key") String key) {
         Executor executor = findExecutor();
-        CompletableFuture<Void> written = new CompletableFuture<Void>().orTimeout(1, TimeUnit.MINUTES);
-        afterCommit.run(() -> {
-            Runnable failing = () -> {
-                written.join();
-                effects.addInTransaction(key + "-failed", AfterCommitResource::fail);
-            };
-            CompletableFuture<Void> failed = CompletableFuture.runAsync(failing, executor);
-            executor.execute(() -> {
-                try {
-                    effects.addInTransaction(
-                            key,
-                            () -> withOpenConnection(() -> {
-                                written.complete(null);
-                                failed.exceptionally(planned -> null).join();
-                            }));
-                } finally {
-                    effects.addAlone(key + "-ended");
-                }
-            });
-        });
+        CompletableFuture<Void> connected = newStep();
+        CompletableFuture<Void> begun = newStep();
+        CompletableFuture<Void> written = newStep();
+        CompletableFuture<Void> rolledBack = newStep();
+        Runnable failing = () -> {
+            connected.join();
+            try {
+                effects.addInTransaction(key + "-failed", () -> {
+                    begun.complete(null);
+                    written.join();
+                    fail();
+                });
+            } finally {
+                rolledBack.complete(null);
+            }
+        };
+        Runnable writing = () -> {
+            try (Connection connection = database.connection()) {
+                connected.complete(null);
+                begun.join();
+                effects.add(connection, key);
+                written.complete(null);
+                rolledBack.join();
+            } catch (SQLException failure) {
+                throw new IllegalStateException(failure);
+            }
+            effects.addAlone(key + "-ended");
+        };
+        afterCommit.run(() -> List.of(failing, writing).forEach(executor::execute));
     }
 
-    private void withOpenConnection(Runnable work) {
-        try (Connection _ = database.connection()) {
-            work.run();
-        } catch (SQLException failure) {
-            throw new IllegalStateException(failure);
-        }
+    private static CompletableFuture<Void> newStep() {
+        return new CompletableFuture<Void>().orTimeout(1, TimeUnit.MINUTES);
     }
 
     private void addIfPlaced(String key, String suffix) {

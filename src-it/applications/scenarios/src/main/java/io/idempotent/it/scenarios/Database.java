@@ -97,8 +97,7 @@ public class Database {
         }
     }
 
-    private static PreparedStatement prepare(Connection connection, String sql, String... parameters)
-            throws SQLException {
+    static PreparedStatement prepare(Connection connection, String sql, String... parameters) throws SQLException {
         PreparedStatement statement = connection.prepareStatement(sql);
         for (int i = 0; i < parameters.length; i++) {
             statement.setString(i + 1, parameters[i]);

@@ -2,6 +2,9 @@
 // Copyright the Idempotent for Jakarta EE authors
 package io.idempotent.it.scenarios;
 
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.util.UUID;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -13,6 +16,8 @@ import jakarta.transaction.Transactional;
 /** The effect of an execution: a row that commits or not with its transaction. */
 @ApplicationScoped
 public class Effects {
+    private static final String INSERT = "INSERT INTO effect (id, effect_key) VALUES (?, ?)";
+
     @Inject
     Database database;
 
@@ -22,10 +27,15 @@ public class Effects {
     }
 
     public void add(String key) {
-        database.update(
-                "INSERT INTO effect (id, effect_key) VALUES (?, ?)",
-                UUID.randomUUID().toString(),
-                key);
+        database.update(INSERT, UUID.randomUUID().toString(), key);
+    }
+
+    /** Adds an effect through a connection that the caller keeps open. */
+    public void add(Connection connection, String key) throws SQLException {
+        try (PreparedStatement insert =
+                Database.prepare(connection, INSERT, UUID.randomUUID().toString(), key)) {
+            insert.executeUpdate();
+        }
     }
 
     /**
